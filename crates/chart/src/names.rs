@@ -128,18 +128,22 @@ impl<'a> Names<'a> {
             DeleteTopic(id) => named(ChartTexts::delete_topic, self.topic(TopicId(*id)).into()),
             GrowTopic { topic, .. } => named(ChartTexts::grow, self.topic(TopicId(*topic)).into()),
             Client(client, verb) => named(of_client(*verb), self.client(*client)),
-            Program(own) => {
-                let text = match own {
-                    ProgramAction::Crash => ChartTexts::crash,
-                    ProgramAction::Stop => ChartTexts::stop,
-                    ProgramAction::Start => ChartTexts::start,
-                    ProgramAction::Pause => ChartTexts::pause,
-                    ProgramAction::Resume => ChartTexts::resume,
-                    _ => return [own.to_string(), self.program().to_string()],
-                };
-                named(text, self.program().to_string())
-            }
+            Program(own) => self.program_action(*own),
         }
+    }
+
+    /// What only a program has keeps the script's words.
+    fn program_action(&self, action: ProgramAction) -> [String; 2] {
+        let (words, name) = (self.words, self.program().to_string());
+        let said = match action {
+            ProgramAction::Crash => words.crash(&name),
+            ProgramAction::Stop => words.stop(&name),
+            ProgramAction::Start => words.start(&name),
+            ProgramAction::Pause => words.pause(&name),
+            ProgramAction::Resume => words.resume(&name),
+            other => other.to_string(),
+        };
+        [said, name]
     }
 
     fn rate(&self, producer: usize, period: Option<Period>) -> [String; 2] {

@@ -65,11 +65,13 @@ pub struct Arguments {
     #[arg(value_parser = PossibleValuesParser::new(service::names()))]
     only: Vec<String>,
     /// Print a scenario's script, and run nothing
-    #[arg(long, value_name = "NAME", hide_possible_values = true, conflicts_with_all = ["only", "report"])]
+    #[arg(long, value_name = "NAME", hide_possible_values = true)]
+    #[arg(conflicts_with_all = ["only", "report"])]
     #[arg(value_parser = PossibleValuesParser::new(service::names()))]
     print: Option<String>,
     /// Scenarios at a time, for a program that can run beside itself
-    #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..))]
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..))]
     jobs: u16,
     /// How long the program may make no progress
     #[arg(long, value_name = "DURATION", default_value = "60s", value_parser = wait)]
@@ -89,7 +91,7 @@ pub struct Arguments {
     #[arg(long, value_name = "NAME", requires = "files")]
     setup: Option<String>,
     /// The program to test, with its arguments
-    #[arg(last = true, required_unless_present = "print")]
+    #[arg(last = true)]
     command: Vec<OsString>,
 }
 
@@ -117,6 +119,10 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
     if let Some(path) = &options.report {
         results::clear(path, &inputs, results::is_report)?;
         report::write(path, &service::unfinished(lang), lang)?;
+    }
+    if options.command.is_empty() && options.print.is_none() {
+        let help = "write it after `--`, as in: highwater test --input orders=order.json -- ./app";
+        return Err(Failure::new("there is no program to test", help));
     }
     let test = read(options, lang)?;
     if let Some(name) = &options.print {

@@ -4,7 +4,7 @@
 use highwater_chart::{Account, Cache, Extras, Flow, Options, Picture, Theme, svg};
 use highwater_sim::{Ledger, Run};
 
-/// The cluster as it is now. The program's counts are those of the ledger, so they fit no other time.
+/// The cluster as it is now. The ledger has the program's counts for no other time.
 pub fn cluster(
     (run, ledger): (&Run, &Ledger),
     options: &Options,

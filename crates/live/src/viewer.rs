@@ -47,7 +47,8 @@ struct View {
     /// Each with its name.
     choices: Vec<(String, String)>,
     choice: String,
-    /// Three for each broker and for the program: a label, and a line of script unless it would have no effect.
+    /// Three for each broker and for the program: a label, and a line of script unless it would
+    /// have no effect.
     buttons: Vec<(String, Option<String>)>,
     script: String,
 }

@@ -6,6 +6,7 @@ use crate::ast::{
 };
 use crate::lex::{TokenKind, lex};
 use crate::span::Spanned;
+use highwater_sim::schedule::ProgramAction;
 use std::fmt::{self, Display, Formatter};
 
 /// The canonical text: one space between words, neighbouring times and comments in columns. Lines
@@ -170,11 +171,7 @@ impl Display for Action {
             Action::GrowTopic { topic, count } => {
                 write!(f, "grow topic {} to {}", topic.value, count.value)
             }
-            Action::Program { action, name, then } => {
-                action.value.fmt(f)?;
-                name.iter().try_for_each(|name| write!(f, " program {}", name.value))?;
-                then.iter().try_for_each(|then| write!(f, " {then}"))
-            }
+            Action::Program { action, name, then } => of_program(action.value, (name, then), f),
             Action::Commit { consumer } => write!(f, "commit {}", consumer.value),
             Action::Transaction { verb, producer } => {
                 write!(f, "{} transaction {}", verb.word(), producer.value)
@@ -187,6 +184,16 @@ impl Display for Action {
             }
         }
     }
+}
+
+fn of_program(
+    action: ProgramAction,
+    (name, then): (&Option<Spanned<String>>, &Option<Box<Action>>),
+    f: &mut Formatter<'_>,
+) -> fmt::Result {
+    action.fmt(f)?;
+    name.iter().try_for_each(|name| write!(f, " program {}", name.value))?;
+    then.iter().try_for_each(|then| write!(f, " {then}"))
 }
 
 impl Display for Expect {

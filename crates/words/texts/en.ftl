@@ -6914,7 +6914,7 @@ service-needs-input = The program reads { $topic }, and doesn't end. Feed it wit
 service-never-ended = The program hadn't ended at { $time }. A service needs `--input` or `--send`, and a slow job a longer `--wait`.
 service-too-slow = The program was still working at { $time }. Raise `--wait`.
 service-no-request = The fault never happened, because the program didn't send the request that it waits for. If it sends that seldom, raise `--wait`.
-service-no-effect = This line had no effect: { $line }
+service-no-effect = This line had no effect: { $line }. Check its names and its time.
 service-unavailable = A partition stayed without a leader, or without enough in-sync replicas. Let each fault end, or give the topics more replicas.
 service-wrong-line = The scenario can't run on this cluster: { $message }.
 # $count, $all
@@ -6927,10 +6927,12 @@ service-size-varies = Two healthy runs gave { $one } and { $other } different re
 service-results-vary = The same ids gave other results on a healthy cluster, so a loss can't be seen. Use a sample that always gives a result.
 service-missing-anyway = { $id } gave no result, and none in a healthy run afterwards. The program may drop it on purpose, or take it for done.
 service-only-at-stop = The program made no progress after the fault, but nothing is missing in the end. Raise `--wait`.
-service-still-waiting = Ids that the program had yet to process at the end: { $count }. Run it again.
+service-still-waiting = Ids that the program had yet to handle at the end: { $count }. Run it again.
 service-none-applies = No chosen scenario applies to this program. Choose another with `--only`.
-# $status, $count
-service-exited = The program failed ({ $status }). Exits in all: { $count }.
+service-exited = The program failed once ({ $status }).
+# $count, $status
+service-exited-often = The program failed { $count } times, the first with { $status }.
+service-fed-again = A healthy run afterwards got the same ids, so your database may have them now.
 # $count, $topic
 service-set-aside = Ids that went to { $topic }, and don't count as lost: { $count }.
 # $count, $all
@@ -6942,6 +6944,9 @@ service-it-lost = Your service lost records in { $count } of { $all } scenarios:
 service-it-stalled = Your service stalled in { $count } of { $all } scenarios: { $names }.
 # $count, $all, $names
 service-it-repeated = Your service repeated records in { $count } of { $all } scenarios: { $names }.
+service-it-lost-in = Your service lost records in { $name }.
+service-it-stalled-in = Your service stalled in { $name }.
+service-it-repeated-in = Your service repeated records in { $name }.
 service-nothing-found = Nothing was lost or stalled in this test. Scenarios: { $count }.
 service-nothing-at-all = Nothing was lost, repeated or stalled in this test. Scenarios: { $count }.
 service-tried = Tried: { $names }.
@@ -6972,8 +6977,8 @@ service-stalled-sends = The program took no input for { $length }. Calls of `--s
 # $id, $partition, $offset
 service-step-fed = { $id } is written to { $partition }, at offset { $offset }.
 service-step-sent = `--send` succeeds for { $id }.
-service-step-fetched = The program fetches it.
-service-step-fetched-again = The program fetches it again.
+service-step-fetched = The program fetches that record.
+service-step-fetched-again = The program fetches that record again.
 service-step-last-fetch = The program fetches for the last time.
 service-step-written = A broker stores a write with this id.
 service-step-refused = A broker refuses the write with { $error }.
@@ -6984,7 +6989,7 @@ service-step-elected = Broker { $broker } is elected without them.
 service-step-committed = The program commits past it.
 service-step-committed-unwritten = The program commits past it. No write with this id is ever acknowledged.
 service-step-skipped = The program commits past it, and never fetches it.
-service-step-unwritten = The run ends. No write with this id was acknowledged.
+service-step-awaited = The run ends, after { $length } without a new result. For later retries, raise `--wait`.
 service-step-killed = The program is killed, and then started again.
 service-step-succeeded = The program exits with 0.
 # $count, $usual
@@ -7003,10 +7008,10 @@ service-cause-swallowed = an error drops the record, and its offset is still com
 service-cause-commits-unsaved = offsets are committed before the results are stored. Commit afterwards.
 service-cause-commits-unacknowledged = offsets are committed before the output is acknowledged. Wait for that, and then commit.
 service-cause-offsets-apart = results and offsets aren't stored together. Use one transaction, or skip ids that are done.
-service-cause-no-idempotence = a write is retried without idempotence. Set `enable.idempotence=true`, and leave retries to the client.
+service-cause-no-idempotence = the program retries writes itself, or its client does without `enable.idempotence=true`.
 service-cause-one-address = the program knows only one broker's address. Give it all of `KAFKA_BOOTSTRAP_SERVERS`.
 service-cause-keeps-exiting = the program fails at its start, or at the same record each time. Look at its log.
-service-cause-gave-up = the consumer has given up, and its process lives on. Restart the consumer, or exit.
+service-cause-gave-up = the consumer or its thread has ended, and the process lives on. Restart the consumer, or exit.
 service-cause-blocked = a call to the client never returns, or a failed client is still in use. Give calls a timeout, and exit at fatal errors.
 service-page-cluster = The cluster at { $time }
 service-page-charts = The whole run

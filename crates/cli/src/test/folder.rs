@@ -86,8 +86,11 @@ fn again(words: Vec<String>, scenario: Option<&str>) -> String {
 #[cfg(unix)]
 #[test]
 fn the_command_that_repeats_a_finding_keeps_all_but_the_choice_and_the_files() {
-    let call = "test|--jobs|4|--only=outage|--results|psql postgres://me:hunter2@db -c 'table t'|--report|r.json|--|./app|--only|x";
+    let call = "test|--jobs|4|--only=outage|--results|\
+        psql postgres://me:hunter2@db -c 'table t'|\
+        --report|r.json|--|./app|--only|x";
     let words = call.split('|').map(str::to_owned).collect();
-    let expected = "highwater test --results \"psql postgres://me:***@db -c 'table t'\" --only evicted -- ./app --only x";
+    let expected = "highwater test --results \"psql postgres://me:***@db -c 'table t'\" \
+        --only evicted -- ./app --only x";
     assert_eq!(again(words, Some("evicted")), expected);
 }

@@ -95,7 +95,12 @@ fn no_command_prints_them() {
         let fails = *call == failing || *call == one_seed && !outcome.stdout.contains(" 0 failed");
         assert_eq!(outcome.status, i32::from(fails), "{call}\n{}", outcome.stderr);
         assert!(!outcome.stdout.is_empty(), "{call}");
-        let found = ids(&(outcome.stdout + " " + &outcome.stderr));
+        let mut text = outcome.stdout + " " + &outcome.stderr;
+        // Users write these into their samples.
+        for own in ["{id}", "{uuid}", "{number}"].into_iter().filter(|_| call == "help test") {
+            text = text.replace(own, "");
+        }
+        let found = ids(&text);
         assert_eq!(found, [""; 0], "{call}");
     });
 }

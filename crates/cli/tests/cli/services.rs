@@ -11,7 +11,7 @@ use std::process::{Command, Stdio};
 use std::thread;
 
 const CLUSTER: &str = "brokers 1\ncluster offsets.topic.replication.factor=1 \
-    offsets.topic.num.partitions=1\ntopic orders\n";
+    offsets.topic.num.partitions=1\ntopic orders\ntopic other\n";
 const KILL: &str = "at 0s after commit crash program app for 100ms\n";
 const SINK: [&str; 4] = ["--input", "orders=order.json", "--results", "cat db"];
 const SECRET: &str = "4111-1111";
@@ -72,7 +72,7 @@ fn a_loss_a_repeat_and_a_stall_are_found_and_correct_services_are_not_accused() 
         (KILL, &brief, "filters"),
     ]);
     lost.has(1, &["lost"], "Usual cause: offsets are committed before the results are stored");
-    repeated.has(1, &["repeated"], "The program fetches it again");
+    repeated.has(1, &["repeated"], "fetches that record again");
     stalled.has(1, &["stalled"], "The program is still running");
     correct.has(0, &[], "Longest outage tried: 100 ms");
     tolerated.has(0, &[], "`--once` makes them findings");
@@ -83,7 +83,8 @@ fn a_loss_a_repeat_and_a_stall_are_found_and_correct_services_are_not_accused() 
     let (id, page) = (finding["ids"][0].as_str(), finding["page"].as_str());
     let (id, page) = id.zip(page).expect("it has an id and a page");
     assert_eq!(finding["count"], json!(finding["ids"].as_array().map(Vec::len)));
-    assert!(!lost.folder.text("db").contains(id));
+    let was_fed_again = lost.printed.contains("got the same ids");
+    assert_eq!(lost.folder.text("db").matches(id).count(), usize::from(was_fed_again));
     let html = lost.folder.text(page);
     assert!(html.contains(id) && html.matches("<svg").count() >= 4 && !html.contains(SECRET));
     assert!(html.contains("&lt;script&gt;") && !html.contains("<script"), "the output stays text");
@@ -108,9 +109,22 @@ fn offsets_of_an_earlier_cluster_are_no_finding() {
 fn only_an_id_whose_command_succeeded_must_arrive() {
     let send = "[ $(({number} % 4)) != 0 ] && echo {id} >> $HIGHWATER_DIR/inbox";
     let (flags, fault) = (["--send", send, "--wait", "6s"], "at 1ms crash program app for 1s\n");
-    let [lost, correct] = all([(fault, &flags, "forgets-inbox"), (fault, &flags, "relays-inbox")]);
+    let [lost, correct, routed] = all([
+        (fault, &flags, "forgets-inbox"),
+        (fault, &flags, "relays-inbox"),
+        (fault, &flags, "routes-inbox"),
+    ]);
+    routed.has(0, &[], "Passed.");
     lost.has(1, &["lost"], "`--send` succeeds for hw");
     correct.has(0, &[], "Passed.");
+}
+
+#[test]
+fn the_last_id_of_a_slow_command_gets_its_time_too() {
+    // Requests turn slow with the restart, and each reaches the service some time after its end.
+    let send = "cd $HIGHWATER_DIR; [ $(wc -l < started) = 1 ] || sleep 1.2; echo {id} >> inbox";
+    let fault = "at 0s after produce crash program app for 100ms\n";
+    test(fault, &["--send", send], "relays-inbox-late").has(0, &[], "Passed.");
 }
 
 #[test]
@@ -119,7 +133,7 @@ fn a_job_must_write_as_much_as_when_healthy_or_fail() {
     let [lost, loud, varying] =
         all([(fault, &[], "ignores-errors"), (fault, &[], "fails-loudly"), (fault, &[], "varies")]);
     lost.has(1, &["lost"], "1 of 5 records are missing, and the program exited with 0");
-    loud.has(0, &[], "The program failed (exit status: 101)");
+    loud.has(0, &[], "The program failed once (exit status: 101)");
     varying.has(2, &[], "Let the job do the same work each time");
 }
 

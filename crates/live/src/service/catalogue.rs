@@ -6,6 +6,7 @@ use crate::driver::Driver;
 use highwater_protocol::{Micros, NodeId, PartitionId};
 use highwater_sim::Schedule;
 use highwater_words::ServiceTexts;
+use std::ops::RangeInclusive;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Scenario {
@@ -59,7 +60,13 @@ pub struct Stage {
     outputs: Vec<(String, usize)>,
     /// The broker with most of their replicas.
     replica: NodeId,
+    feeds: Vec<String>,
+    /// Ids that keep the program busy beyond its next automatic commit.
+    backlog: u64,
 }
+
+const BUSY: Micros = Micros::from_secs(10);
+const BACKLOG: RangeInclusive<u64> = 3..=500;
 
 impl Stage {
     /// Before any run. The outputs are the script's topics that aren't fed.
@@ -73,7 +80,8 @@ impl Stage {
         names.extend(names.is_empty().then_some("output"));
         let outputs = names.iter().map(|name| ((*name).to_owned(), brokers.len().min(3))).collect();
         let (leader, replica) = (brokers[0], brokers[brokers.len() - 1]);
-        Stage { program: scripts.program.clone(), brokers, leader, writes: true, outputs, replica }
+        let (program, feeds, backlog) = (scripts.program.clone(), scripts.feeds.clone(), 100);
+        Stage { program, brokers, leader, writes: true, outputs, replica, feeds, backlog }
     }
 
     /// As the cluster is now. `healthy` knows the topics that the program hasn't written to yet.
@@ -93,7 +101,8 @@ impl Stage {
         let held =
             |broker: &NodeId| written.iter().filter(|id| replicas(id).contains(broker)).count();
         let replica = guessed.brokers.iter().copied().max_by_key(held).unwrap_or(guessed.replica);
-        Stage { leader, writes, outputs: outputs.collect(), replica, ..guessed }
+        let backlog = (BUSY.0 / healthy.pace.0.max(1)).clamp(*BACKLOG.start(), *BACKLOG.end());
+        Stage { leader, writes, outputs: outputs.collect(), replica, backlog, ..guessed }
     }
 }
 
@@ -145,24 +154,24 @@ impl Scenario {
         match self {
             LostAnswer => Some("produce responses"),
             KillUnsent => Some("produce"),
-            // A cut stalls the input's high watermarks too, so later a relay has nothing to write.
-            LeaderCut if writes => Some("produce"),
+            // These faults stall the input too, so later a relay has nothing to write.
+            LeaderCut | Outage | LongOutage if writes => Some("produce"),
             _ => None,
         }
     }
 
     /// A killed member would block its group until its session ends, so it is evicted.
     pub fn faults(self, stage: &Stage) -> Faults {
-        let Stage { program, brokers, leader, writes, outputs, replica } = stage;
+        let Stage { program, brokers, leader, writes, outputs, replica, feeds, backlog } = stage;
         let (app, all) = (format!("program {program}"), listed(brokers.iter().copied()));
         let kill = |at: u64, when: &str| {
             vec![(at, format!("{when}crash {app} for 1s")), (at, format!("{when}evict {app}"))]
         };
+        let at = u64::from(*writes);
         let mut lines = match self {
             LeaderCut => {
                 let others = listed(brokers.iter().copied().filter(|id| id != leader));
                 let cut = format!("cut broker {leader} <-> {others} for 5s");
-                let at = u64::from(*writes);
                 vec![(at, cut), (at + 4, format!("crash broker {leader} for 10s"))]
             }
             WritesRefused => {
@@ -175,10 +184,13 @@ impl Scenario {
                     .chain([(0, format!("stop broker {replica} for 25s"))])
                     .collect()
             }
-            Outage => vec![(0, format!("crash {all} for 25s"))],
-            LongOutage => vec![(0, format!("crash {all} for 330s"))],
+            Outage => vec![(at, format!("crash {all} for 25s"))],
+            LongOutage => vec![(at, format!("crash {all} for 330s"))],
             LostAnswer => vec![(7, format!("disconnect {app}"))],
-            KillAfterCommit => kill(0, "after commit "),
+            KillAfterCommit => {
+                let bursts = feeds.iter().map(|feed| (0, format!("produce {feed} {backlog}")));
+                kill(0, "after commit ").into_iter().chain(bursts).collect()
+            }
             KillBeforeCommit => kill(0, "before commit "),
             Evicted => vec![
                 (0, "before commit hold commit for 11s".to_owned()),

@@ -1,4 +1,4 @@
-//! The user's shell commands: `--before` a run, `--results` again and again, and `--send` for each id.
+//! The user's shell commands: `--before` a run, `--results` repeatedly, and `--send` for each id.
 
 use super::Test;
 use crate::Error;

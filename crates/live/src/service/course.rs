@@ -6,6 +6,8 @@
 mod job;
 mod service;
 
+pub use service::BURST;
+
 use super::Test;
 use super::catalogue::{Scenario, Stage};
 use super::commands::{Commands, Reading};
@@ -85,6 +87,10 @@ pub struct Record {
     /// As they were added to the script.
     pub faults: Option<(Time, Faults)>,
     pub healed: Option<Time>,
+    /// When the healthy run's burst was fed.
+    pub burst: Option<Time>,
+    /// How long missing results were awaited at the end, if any were.
+    pub awaited: Option<Micros>,
     /// Earlier ids were fed before the program could read them.
     pub first_judged: u32,
     /// What `--results` printed before any input, and before the program was stopped.
@@ -106,6 +112,7 @@ pub struct Course<'a> {
     idle: Micros,
     best: u64,
     survey: Survey,
+    surveyed: Time,
     next_survey: Time,
     /// How many ids were fed when the cluster had healed.
     mark: u32,
@@ -136,6 +143,7 @@ impl<'a> Course<'a> {
             idle,
             best: 0,
             survey,
+            surveyed: Time::ZERO,
             next_survey,
             mark: 0,
             is_feeding: false,

@@ -218,6 +218,9 @@ pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Tri
     if report.lost > 0 && own.harms.iter().all(|harm| harm.kind != FindingKind::Lost) {
         own.harms.insert(0, Harm { kind: FindingKind::Lost, count: report.lost, ids: Vec::new() });
     }
+    let was_fed_again = control.is_some_and(|it| it.ids == trial.ids) && test.results.is_some();
+    own.notes
+        .extend((was_fed_again && !own.harms.is_empty()).then(|| t.service.fed_again.to_owned()));
     if own.doubts.is_empty() {
         own.doubts = open_questions(trial, t);
     }
@@ -225,9 +228,10 @@ pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Tri
     let failures = Vec::from_iter(
         exits.filter_map(|(_, it)| if let Exit::Failed(it) = it { Some(it) } else { None }),
     );
-    own.notes.extend(
-        failures.first().map(|status| t.service.exited(status, &count(failures.len() as u64))),
-    );
+    own.notes.extend(failures.first().map(|status| match failures.len() {
+        1 => t.service.exited(status),
+        times => t.service.exited_often(&count(times as u64), status),
+    }));
     own
 }
 
@@ -239,7 +243,13 @@ fn open_questions(trial: &Trial, t: &Texts) -> Vec<String> {
     let is_fault =
         |line: &u32| faults.clone().any(|(_, text)| script.line(*line).ends_with(text.as_str()));
     let idle = verdict::without_effect(&report.actions, script, driver.circumstances());
-    let idle = idle.into_iter().map(|(line, _)| line).filter(is_fault);
+    // A program that has exited under the fault can't be killed or disconnected any more.
+    let has_exited = driver.program.iter().any(|program| !program.exits.is_empty());
+    let is_moot = |line: &u32| {
+        has_exited
+            && ["crash program ", "disconnect "].iter().any(|it| script.line(*line).contains(it))
+    };
+    let idle = idle.into_iter().map(|(line, _)| line).filter(|it| is_fault(it) && !is_moot(it));
     let mut doubts = Vec::from_iter(idle.map(|line| t.service.no_effect(script.line(line))));
     let exposed = verdict::with_fate(report, Fate::Exposed);
     doubts.extend(
@@ -285,17 +295,10 @@ impl Judgement {
         control: Option<&Trial>,
     ) {
         let (t, survey) = (texts(test.lang), &trial.survey);
-        let wanted = |number: u32| match (&healthy.each, control) {
-            (Some(each), _) => each.clone(),
-            (None, control) => control.map(|it| added(it, number)).unwrap_or_default(),
-        };
-        let is_confirmed = |number: &u32| control.is_none_or(|it| has_results(&it.survey, *number));
-        let lacks = |(number, trace): &(u32, &Trace)| match healthy.each {
-            Some(_) => !healthy.is_complete(trace),
-            None => {
-                healthy.aside(trace).is_none()
-                    && wanted(*number).keys().any(|it| !trace.results.contains_key(it))
-            }
+        let is_confirmed = |number: &u32| {
+            control.is_none_or(|it| {
+                it.survey.ids.get(number).is_some_and(|it| healthy.is_complete(it))
+            })
         };
         if let Some(control) = control.filter(|_| healthy.each.is_none()) {
             let is_extra = |(number, it): (u32, &Trace)| {
@@ -308,15 +311,14 @@ impl Judgement {
             }
         }
         let (missing, unconfirmed): (Vec<_>, Vec<_>) =
-            survey.due().filter(lacks).partition(|it| is_confirmed(&it.0));
-        self.doubts.extend(
-            unconfirmed
-                .first()
-                .map(|(it, _)| t.service.missing_anyway(&trial.ids.name((*it).into()))),
-        );
+            suspects(trial, healthy).partition(|it| is_confirmed(&it.0));
+        let surprise = unconfirmed.first().filter(|_| healthy.each.is_some());
+        self.doubts
+            .extend(surprise.map(|it| t.service.missing_anyway(&trial.ids.name(it.0.into()))));
         self.note_missing(trial, &missing, t);
-        let has_more = |(number, trace): &(u32, &Trace)| {
-            wanted(*number).iter().any(|(place, count)| trace.results.get(place) > Some(count))
+        let most = healthy.each.clone().or(control.map(most_results)).unwrap_or_default();
+        let has_more = |(_, trace): &(u32, &Trace)| {
+            most.iter().any(|(place, count)| trace.results.get(place) > Some(count))
         };
         let repeated = Vec::from_iter(
             survey.ids.iter().map(|(it, trace)| (*it, trace)).filter(has_more).map(|it| it.0),
@@ -329,14 +331,16 @@ impl Judgement {
         );
     }
 
-    /// An id is lost once the program is past it. Until then it waits.
+    /// An id is lost once the program is past it, and its results were awaited in vain.
     fn note_missing(&mut self, trial: &Trial, missing: &[(u32, &Trace)], t: &Texts) {
         let is_stalled = matches!(trial.record.halt, Some(Halt::Stalled(_)));
         let last_done =
             trial.survey.due().filter(|(_, it)| !it.results.is_empty()).map(|it| it.0).max();
         // An id that no broker has can wait in a program that stands still.
         let waits = |(number, trace): &(u32, &Trace)| {
-            trace.waits || is_stalled && trace.places.is_empty() && Some(*number) > last_done
+            trace.waits
+                || is_stalled && trace.places.is_empty() && Some(*number) > last_done
+                || !is_stalled && trial.record.awaited.is_none()
         };
         let numbers = |wanted: bool| {
             Vec::from_iter(missing.iter().filter(|it| waits(it) == wanted).map(|it| it.0))
@@ -363,15 +367,17 @@ fn has_results(survey: &Survey, number: u32) -> bool {
     survey.ids.get(&number).is_some_and(|trace| !trace.results.is_empty())
 }
 
-/// The results that a control run gave an id. A database may have had some before.
-fn added(control: &Trial, number: u32) -> Counts {
-    let mut counts =
-        control.survey.ids.get(&number).map(|it| it.results.clone()).unwrap_or_default();
-    let before = control.record.first_reading.as_ref().and_then(|it| it.ids.get(&number));
-    if let Some((now, before)) =
-        counts.get_mut("").zip(before).filter(|(now, before)| **now > **before)
-    {
-        *now -= before;
+/// The most results that a control run gave any id in each place. A database may have had some
+/// before. A topic that the program reads again, such as one for retries, has no such bound.
+fn most_results(control: &Trial) -> Counts {
+    let (mut most, read) = (Counts::new(), read_topics(control));
+    for (number, trace) in &control.survey.ids {
+        let before = control.record.first_reading.as_ref().and_then(|it| it.ids.get(number));
+        for (place, count) in trace.results.iter().filter(|(place, _)| !read.contains(place)) {
+            let added = before.filter(|before| *before < count).map_or(*count, |it| count - it);
+            let own = most.entry(place.clone()).or_default();
+            *own = added.max(*own);
+        }
     }
-    counts
+    most
 }

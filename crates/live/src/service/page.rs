@@ -13,6 +13,7 @@ use highwater_sim::Run;
 use highwater_words::{Lang, texts};
 use maud::{DOCTYPE, PreEscaped, html};
 
+const STYLE: &str = concat!(include_str!("../page.css"), include_str!("page.css"));
 const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
 /// The pictures are drawn for a wide screen and for a phone, each with its class.
 const WIDTHS: [(u32, &str); 2] = [(900, "wide"), (350, "narrow")];
@@ -36,7 +37,7 @@ pub fn html(
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 title { (finding.scenario) " · Highwater" }
                 link rel="icon" href="data:,";
-                style { (PreEscaped(include_str!("../page.css"))) (PreEscaped(include_str!("page.css"))) }
+                style { (PreEscaped(STYLE)) }
             }
             body {
                 header {

@@ -83,7 +83,20 @@ impl Scripts {
         }
         let is_fault = |kind| !matches!(kind, Recovery | Admin | Workload);
         let first = schedule.actions.iter().find(|it| is_fault(it.action.kind())).map(|it| it.at);
-        let statements = parsed.statements().filter(|(_, it)| !is_about(it, &replaced));
+        let names = (1..).map(|n| if n == 1 { "feed".to_owned() } else { format!("feed-{n}") });
+        let is_free = |name: &String| {
+            replaced.contains(&&**name) || schedule.producers.iter().all(|it| it.name != *name)
+        };
+        let feeds = Vec::from_iter(names.filter(is_free).take(inputs.len()));
+        // A burst among the faults is one of them.
+        let is_burst = |statement: &Statement| match (statement, first) {
+            (Statement::At { time, action: Action::Produce { producer, .. }, .. }, Some(first)) => {
+                feeds.contains(&producer.value) && first.0 <= time.value.micros
+            }
+            _ => false,
+        };
+        let statements =
+            parsed.statements().filter(|(_, it)| !is_about(it, &replaced) || is_burst(it));
         let (mut cluster, mut faults, mut has_expectations) = (String::new(), Vec::new(), false);
         for (line, statement) in statements {
             match (statement, first) {
@@ -107,11 +120,6 @@ impl Scripts {
         {
             cluster += &format!("topic {}\n", input.topic);
         }
-        let names = (1..).map(|n| if n == 1 { "feed".to_owned() } else { format!("feed-{n}") });
-        let is_free = |name: &String| {
-            replaced.contains(&&**name) || schedule.producers.iter().all(|it| it.name != *name)
-        };
-        let feeds = names.filter(is_free).take(inputs.len()).collect();
         let (faults, program) = (first.map(|at| (at, Faults(faults))), file.program_name().into());
         Scripts { cluster, inputs, feeds, faults, has_expectations, program }
     }
@@ -145,8 +153,12 @@ impl Scripts {
         stage.writes = writes;
         let start = if scenario.is_from_start() { Time::ZERO } else { PRINTED_START };
         let title = format!("{name}: {}", scenario.title(x));
-        let hint = (scenario == Scenario::WritesRefused).then(|| format!("# {}\n", x.name_outputs));
-        Ok(self.whole(&title, (start, &scenario.faults(&stage))) + &hint.unwrap_or_default())
+        let title = if scenario == Scenario::WritesRefused {
+            format!("{title}\n# {}", x.name_outputs)
+        } else {
+            title
+        };
+        Ok(self.whole(&title, (start, &scenario.faults(&stage))))
     }
 }
 

@@ -250,7 +250,7 @@ impl<'a> Teller<'a> {
         let (x, run) = (self.x, self.trial.ended.driver.run());
         let (fetches, writes) = (self.fetches(), self.writes());
         self.steps.extend(fetches.first().map(|time| (*time, x.step_fetched.to_owned())));
-        let refusal = writes.iter().rfind(|(_, error)| !error.is_none());
+        let refusal = writes.iter().find(|(_, error)| !error.is_none());
         let was_aborted = self.id.is_some_and(|(_, trace)| trace.was_aborted);
         let lost = self.lost_records().filter(|_| {
             self.id.is_none()
@@ -288,8 +288,9 @@ impl<'a> Teller<'a> {
             (false, false) => x.step_committed,
         };
         self.steps.extend(committed.map(|time| (time, passed.to_owned())));
-        if is_unwritten && committed.is_none() && lost.is_none() {
-            self.steps.push((run.now(), x.step_unwritten.to_owned()));
+        if let Some(length) = self.trial.record.awaited.filter(|_| lost.is_none()) {
+            let length = rough_duration(Micros::from_secs(length.0 / 1_000_000));
+            self.steps.push((run.now(), x.step_awaited(&length)));
         }
         let has_ended = self.ending(since.copied().unwrap_or(Time::ZERO));
         match lost {

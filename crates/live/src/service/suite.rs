@@ -1,14 +1,14 @@
 //! All runs of a test, in their order.
 
 use super::catalogue::{self, CATALOGUE, Scenario};
-use super::course::{Halt, Purpose};
+use super::course::{BURST, Halt, Purpose};
 use super::judge::Control;
 use super::survey::Profile;
 use super::trial::{Bench, Trial, new_ids};
 use super::{Keeper, Test, judge, page, story, summary};
 use crate::Error;
 use crate::child::Signals;
-use highwater_protocol::Time;
+use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramResult;
 use highwater_report::service::{FindingReport, ScenarioReport, ServiceReport};
 use highwater_scenario::secrets;
@@ -123,6 +123,13 @@ impl Bench<'_> {
         let profile = flaw.is_none().then(|| Profile {
             startup: trial.record.first_result.unwrap_or(Time::ZERO).since(Time::ZERO),
             latency: trial.record.latency,
+            pace: trial
+                .record
+                .last_result
+                .zip(trial.record.burst)
+                .map_or(Micros::ZERO, |(end, start)| {
+                    end.max(start).since(start) / u64::from(BURST)
+                }),
             items: trial.items,
             ..Profile::of(&trial.ended.driver, &trial.survey)
         });

@@ -122,6 +122,9 @@ fn answer(test: &Test, report: &ServiceReport, is_interrupted: bool) -> Vec<Stri
         );
         let (number, names) = (count(own.len() as u64), own.join(t.verdict.list));
         match kind {
+            FindingKind::Lost if all == "1" => x.it_lost_in(&names),
+            FindingKind::Stalled if all == "1" => x.it_stalled_in(&names),
+            FindingKind::Repeated if all == "1" => x.it_repeated_in(&names),
             FindingKind::Lost => x.it_lost(&number, &all, &names),
             FindingKind::Stalled => x.it_stalled(&number, &all, &names),
             FindingKind::Repeated => x.it_repeated(&number, &all, &names),

@@ -41,6 +41,8 @@ pub struct Survey {
 pub struct Profile {
     /// The results of each id, if all have the same.
     pub each: Option<Counts>,
+    /// Where every id with a result has one. Its other ways may not depend on the id.
+    pub common: BTreeSet<String>,
     /// The topics that got ids.
     pub topics_with_ids: BTreeSet<String>,
     /// The input's partitions that gave results.
@@ -58,6 +60,8 @@ pub struct Profile {
     pub startup: Micros,
     /// The longest wait for a result after that.
     pub latency: Micros,
+    /// How long each id of a burst took.
+    pub pace: Micros,
     /// A job's records, and how long it was writing.
     pub items: Items,
     pub writing: Micros,
@@ -178,10 +182,13 @@ impl Survey {
     /// committed at all, a result for a later offset shows it.
     fn note_waits(&mut self, run: &Run, groups: Option<&BTreeSet<String>>) {
         let mut passed: BTreeMap<PartitionId, Offset> = BTreeMap::new();
-        let done = self.ids.values().filter(|trace| !trace.results.is_empty());
-        for (id, offset) in done.flat_map(|trace| &trace.places) {
-            let own = passed.entry(*id).or_default();
-            *own = (*own).max(offset + 1);
+        for trace in self.ids.values() {
+            let has_gone_on =
+                |id: PartitionId| trace.results.keys().any(|it| *it != lane(run, id).0);
+            for (id, offset) in trace.places.iter().filter(|(id, _)| has_gone_on(*id)) {
+                let own = passed.entry(*id).or_default();
+                *own = (*own).max(offset + 1);
+            }
         }
         passed.extend(committed(run, groups));
         for trace in self.ids.values_mut() {
@@ -244,6 +251,7 @@ impl Profile {
         let first = survey.due().next().map(|(_, trace)| &trace.results);
         let is_uniform = survey.due().all(|(_, trace)| Some(&trace.results) == first);
         let done = survey.due().filter(|(_, trace)| !trace.results.is_empty());
+        let places = done.clone().map(|(_, it)| BTreeSet::from_iter(it.results.keys().cloned()));
         let has_committed = |id| program.commits.keys().any(|(_, group)| *group == id);
         let groups = run.schedule().program_groups().filter(|(id, _)| has_committed(*id));
         let mut sightings = driver.cluster().sightings().iter();
@@ -251,6 +259,7 @@ impl Profile {
         let [from, to] = acknowledged.map(|point| point.map_or(Time::ZERO, |(time, _)| time));
         Profile {
             each: first.filter(|_| is_uniform).cloned(),
+            common: places.reduce(|all, own| &all & &own).unwrap_or_default(),
             topics_with_ids: survey.ids.values().flat_map(|it| it.topics.iter().cloned()).collect(),
             lanes: done.flat_map(|(_, it)| &it.places).map(|(id, _)| lane(run, *id)).collect(),
             groups: groups.map(|(_, name)| name.to_owned()).collect(),
@@ -269,8 +278,10 @@ impl Profile {
     /// aside in another topic, such as a dead-letter topic, needs none.
     pub fn is_complete(&self, trace: &Trace) -> bool {
         let has = |(place, count): (&String, &u32)| trace.results.get(place) >= Some(count);
+        let has_common = || self.common.iter().all(|place| trace.results.contains_key(place));
         self.aside(trace).is_some()
-            || self.each.as_ref().map_or(!trace.results.is_empty(), |each| each.iter().all(has))
+            || !trace.results.is_empty()
+                && self.each.as_ref().map_or_else(has_common, |each| each.iter().all(has))
     }
 
     /// A topic that has the id, and had none in the healthy run.

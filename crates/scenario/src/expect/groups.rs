@@ -4,6 +4,7 @@ use super::{Check, Observed};
 use crate::Subject;
 use crate::ast::Measure;
 use highwater_protocol::FactId;
+use highwater_protocol::program::CAN_CONNECT;
 use highwater_sim::Ledger;
 
 /// The groups that it is about, by id.
@@ -16,7 +17,8 @@ fn selected<'a, T>(check: &Check<'_>, all: &'a [T]) -> &'a [T] {
 
 pub(super) fn observe(check: &Check<'_>) -> Observed {
     if let Subject::ProgramGroup(index) = check.subject {
-        return of_program(check, index).map_or(Observed::None, Observed::Number);
+        let own = if CAN_CONNECT { of_program(check, index) } else { None };
+        return own.map_or(Observed::None, Observed::Number);
     }
     let (history, time) = (check.run.history(), check.time());
     let (groups, sums) = (selected(check, &history.groups), selected(check, &check.outcome.groups));

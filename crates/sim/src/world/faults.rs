@@ -114,8 +114,7 @@ impl World {
                 self.set_pace(process, Pace { write: *write, ..self.host_of(process).pace });
             }
             Action::SlowBroker(_, factor) => {
-                let factor = if *factor > 1 { u64::from(*factor) } else { 0 };
-                let handling = USUAL_HANDLING * factor;
+                let handling = USUAL_HANDLING * if *factor > 1 { u64::from(*factor) } else { 0 };
                 self.set_pace(process, Pace { handling, ..self.host_of(process).pace });
             }
             Action::Produce { producer, partition, count } => {

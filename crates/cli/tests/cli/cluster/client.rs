@@ -32,6 +32,7 @@ pub struct Client {
     producer: Option<(i64, i16)>,
     /// Of each record that it writes.
     pub value: Bytes,
+    pub topic: &'static str,
 }
 
 impl Client {
@@ -41,7 +42,7 @@ impl Client {
 
     pub fn at(server: &str, id: &'static str) -> Client {
         let stream = TcpStream::connect(server).expect("it listens");
-        Client { stream, id, producer: None, value: "order".into() }
+        Client { stream, id, producer: None, value: "order".into(), topic: "orders" }
     }
 
     fn ask<R: Request>(&mut self, version: i16, request: &R) -> R::Response {
@@ -82,7 +83,8 @@ impl Client {
         let options = RecordEncodeOptions { version: 2, compression: Compression::None };
         RecordBatchEncoder::encode(&mut batch, &records, &options).expect("they are records");
         let part = produce_request::PartitionProduceData::default();
-        let topic = produce_request::TopicProduceData::default().with_name(TOPIC);
+        let topic =
+            produce_request::TopicProduceData::default().with_name(TopicName(self.topic.into()));
         let topic = topic.with_partition_data(vec![part.with_records(Some(batch.freeze()))]);
         let mut request = ProduceRequest::default().with_acks(acks).with_timeout_ms(30_000);
         request.transactional_id = self.producer.map(|_| TRANSACTION);

@@ -2,7 +2,8 @@
 
 use crate::cluster::client::Client;
 use std::fs::{self, File};
-use std::io::Write;
+use std::hash::{BuildHasher, RandomState};
+use std::io::{self, Write};
 use std::path::Path;
 use std::time::Duration;
 use std::{env, panic, process, thread};
@@ -32,20 +33,20 @@ fn run() {
         return;
     };
     let folder = Path::new(&folder);
-    println!("<script>alert(1)</script>");
+    writeln!(io::stdout(), "<script>alert(1)</script>").expect("there is a log");
     let is_restart = folder.join("started").exists();
     append(folder.join("started"), "");
     match &*behaviour {
         "fails-at-once" => {
-            eprintln!("error: no licence");
+            writeln!(io::stderr(), "error: no licence").expect("there is a log");
             process::exit(3);
         }
         "starts-once" if is_restart => loop {
             thread::park();
         },
         "stores-offset" => sink_with_own_offset(),
-        "relays-inbox" => relay(folder, false),
-        "forgets-inbox" => relay(folder, is_restart),
+        "relays-inbox" | "relays-inbox-late" | "routes-inbox" => relay(folder, &behaviour, false),
+        "forgets-inbox" => relay(folder, &behaviour, is_restart),
         "ignores-errors" | "fails-loudly" | "varies" => job(&behaviour),
         _ => sink(&behaviour),
     }
@@ -63,7 +64,7 @@ fn sink(behaviour: &str) {
             client.commit(offset);
         }
         for id in records.iter().filter_map(|record| record.key.as_deref()) {
-            if behaviour != "filters" || crc32fast::hash(id) % 3 > 0 {
+            if behaviour != "filters" || !crc32fast::hash(id).is_multiple_of(3) {
                 append("db", &String::from_utf8_lossy(id));
             }
         }
@@ -85,12 +86,20 @@ fn sink_with_own_offset() {
 }
 
 /// Writes each new line of a file to Kafka. It `skips` those that came while it was down.
-fn relay(folder: &Path, skips: bool) {
+fn relay(folder: &Path, behaviour: &str, skips: bool) {
     let read = |name| fs::read_to_string(folder.join(name)).unwrap_or_default();
     let mut client = connect();
     let mut done = read(if skips { "inbox" } else { "done" }).lines().count();
     loop {
-        for line in read("inbox").lines().skip(done) {
+        let inbox = read("inbox");
+        if behaviour == "relays-inbox-late" {
+            thread::sleep(6 * POLL);
+        }
+        for line in inbox.lines().skip(done) {
+            // The topic doesn't depend on the id.
+            let is_other =
+                behaviour == "routes-inbox" && RandomState::new().hash_one(0).is_multiple_of(2);
+            client.topic = if is_other { "other" } else { "orders" };
             client.value = line.to_owned().into();
             while !client.write(-1, 1) {}
             append(folder.join("done"), "");

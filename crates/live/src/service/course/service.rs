@@ -14,7 +14,7 @@ const WARM_HEALTHY: Micros = Micros::from_secs(1);
 /// A client may learn of a fault only at its next heartbeat, and give results until then.
 const AFTERMATH: Micros = Micros::from_secs(3);
 /// Enough ids to notice a program that drops one in twenty.
-const BURST: u32 = 60;
+pub const BURST: u32 = 60;
 /// For a program that reads only some partitions, or none.
 const OTHER_PARTITIONS: Micros = Micros::from_secs(10);
 /// How long results are awaited for ids that the program is past: after faults, and without any.
@@ -82,7 +82,7 @@ impl Course<'_> {
             self.record.first_result.get_or_insert(now);
             self.record.last_result = Some(now);
         }
-        self.survey = new;
+        (self.survey, self.surveyed) = (new, now);
         self.next_survey = now + SURVEY_PAUSE.max(Micros(began.elapsed().as_micros() as u64 * 20));
     }
 
@@ -117,7 +117,7 @@ impl Course<'_> {
         self.stop_feeding(driver);
         self.commands.board().pace = Pace::Until(total);
         self.enter(Step::Draining, driver);
-        self.mark = total;
+        (self.mark, self.record.burst) = (total, Some(driver.run().now()));
         let more = total.saturating_sub(self.fed(driver));
         self.each_feed(
             |feed| if more > 0 { format!("produce {feed} {more}") } else { String::new() },
@@ -193,6 +193,8 @@ impl Course<'_> {
     fn is_complete(&self, trace: &Trace) -> bool {
         match self.purpose {
             Purpose::Scenario(_, healthy) => healthy.is_complete(trace),
+            // It may be on its way through a topic of the program's own.
+            _ if trace.waits && trace.places.len() > self.test.scripts.inputs.len() => false,
             _ => !trace.results.is_empty(),
         }
     }
@@ -259,24 +261,36 @@ impl Course<'_> {
         };
         let handed_out = u64::from(self.fed(driver));
         self.progress(self.work(u32::MAX) + self.survey.due().count() as u64 + handed_out);
+        if is_sending {
+            self.idle = Micros::ZERO;
+        }
         let open = self.survey.due().filter(|(_, trace)| !self.is_complete(trace));
         // `None` if no id lacks a result.
         let waits = open.map(|(_, trace)| trace.waits).max();
         let is_scenario = matches!(self.purpose, Purpose::Scenario(..));
         let is_uniform = self.healthy().is_some_and(|healthy| healthy.each.is_some());
         let quiet = match waits {
-            _ if is_sending => return Ok(()),
             None if self.test.once || !is_scenario => SETTLE + self.latency() * 2,
             None => SETTLE,
             // A program that drops some ids may never get past the last ones.
             Some(true) if is_scenario && is_uniform => return self.check_stall(driver),
-            Some(waits) if is_scenario || waits => LATE.min(self.test.wait) + self.latency() * 2,
+            Some(waits) if is_scenario || waits => self.lateness(driver) + self.latency() * 2,
             Some(_) => LATE_HEALTHY + self.latency() * 2,
         };
-        let is_seen = self.next_survey > self.since + SETTLE;
-        if self.idle > quiet && is_seen {
+        // Only what the last survey has seen counts.
+        if self.idle > quiet + driver.run().now().since(self.surveyed) {
+            self.record.awaited = waits.map(|_| self.idle);
             self.enter(Step::Over, driver);
         }
         Ok(())
+    }
+
+    /// How long results are awaited for ids that the program is past. One that wasn't killed may
+    /// have put a failed write aside, and try it again in half a minute.
+    fn lateness(&self, driver: &Driver) -> Micros {
+        let usual = LATE.min(self.test.wait).max(self.test.wait / 4);
+        let may_retry = matches!(self.purpose, Purpose::Scenario(_, it) if it.each.is_some())
+            && driver.crashes().next().is_none();
+        if may_retry { usual.max(self.test.wait * 7 / 12) } else { usual }
     }
 }
