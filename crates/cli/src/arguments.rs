@@ -21,8 +21,9 @@ FILE is a path, `-` for standard input, `preset:NAME` for an example (see `highw
 or a link to the playground. A file can contain such a link too, or anything that `highwater import`
 reads.
 
-Exit status: 0 success; 1 an expectation failed, `check` found errors, `drill` has a finding, or a
-file is not formatted; 2 the command could not run, for example because the script has errors.";
+Exit status: 0 success; 1 an expectation failed, `check` found errors, `drill` or `test` has a
+finding, or a file is not formatted; 2 the command could not run or can't tell, for example because
+the script has errors.";
 
 #[derive(Parser, Debug)]
 #[command(

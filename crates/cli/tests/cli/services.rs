@@ -199,6 +199,7 @@ fn each_scenario_is_a_script_that_cluster_accepts() {
         let printed = folder.call(&["test", "--input", "orders=order.json", "--print", name], 0);
         let compiled = highwater_scenario::compile_live(&printed.stdout);
         assert_eq!(compiled.diagnostics, [], "{}", printed.stdout);
+        assert!(highwater_scenario::compile(&printed.stdout).plan.is_some(), "{name}");
         assert!(compiled.plan.is_some_and(|plan| !plan.schedule.actions.is_empty()), "{name}");
         assert_eq!(
             highwater_scenario::parse(&highwater_scenario::format(&printed.stdout)).0,

@@ -6,6 +6,7 @@ use crate::driver::Driver;
 use highwater_protocol::{Micros, NodeId, PartitionId};
 use highwater_sim::Schedule;
 use highwater_words::ServiceTexts;
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -61,10 +62,13 @@ pub struct Stage {
     /// The broker with most of their replicas.
     replica: NodeId,
     feeds: Vec<String>,
-    /// Ids that keep the program busy beyond its next automatic commit.
-    backlog: u64,
+    /// Ids that keep the program busy beyond its next commit, if it commits by a timer. Such a
+    /// commit would else find it idle.
+    backlog: Option<u64>,
 }
 
+/// A program with more commits before the faults commits as it works.
+const TIMED_COMMITS: usize = 3;
 const BUSY: Micros = Micros::from_secs(10);
 const BACKLOG: RangeInclusive<u64> = 3..=500;
 
@@ -80,7 +84,7 @@ impl Stage {
         names.extend(names.is_empty().then_some("output"));
         let outputs = names.iter().map(|name| ((*name).to_owned(), brokers.len().min(3))).collect();
         let (leader, replica) = (brokers[0], brokers[brokers.len() - 1]);
-        let (program, feeds, backlog) = (scripts.program.clone(), scripts.feeds.clone(), 100);
+        let (program, feeds, backlog) = (scripts.program.clone(), scripts.feeds.clone(), None);
         Stage { program, brokers, leader, writes: true, outputs, replica, feeds, backlog }
     }
 
@@ -101,7 +105,10 @@ impl Stage {
         let held =
             |broker: &NodeId| written.iter().filter(|id| replicas(id).contains(broker)).count();
         let replica = guessed.brokers.iter().copied().max_by_key(held).unwrap_or(guessed.replica);
+        let commits = run.history().program.commits.values().flat_map(|series| series.iter());
+        let is_timed = BTreeSet::from_iter(commits.map(|(time, _)| time)).len() <= TIMED_COMMITS;
         let backlog = (BUSY.0 / healthy.pace.0.max(1)).clamp(*BACKLOG.start(), *BACKLOG.end());
+        let backlog = is_timed.then_some(backlog);
         Stage { leader, writes, outputs: outputs.collect(), replica, backlog, ..guessed }
     }
 }
@@ -188,7 +195,9 @@ impl Scenario {
             LongOutage => vec![(at, format!("crash {all} for 330s"))],
             LostAnswer => vec![(7, format!("disconnect {app}"))],
             KillAfterCommit => {
-                let bursts = feeds.iter().map(|feed| (0, format!("produce {feed} {backlog}")));
+                let bursts = feeds
+                    .iter()
+                    .filter_map(|feed| Some((0, format!("produce {feed} {}", (*backlog)?))));
                 kill(0, "after commit ").into_iter().chain(bursts).collect()
             }
             KillBeforeCommit => kill(0, "before commit "),

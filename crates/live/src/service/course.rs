@@ -202,8 +202,10 @@ impl<'a> Course<'a> {
         }
     }
 
+    /// The machine may have become busier since the healthy run.
     fn startup(&self) -> Micros {
-        self.healthy().map_or(Micros::ZERO, |profile| profile.startup)
+        let own = self.record.first_result.map_or(Micros::ZERO, |time| time.since(Time::ZERO));
+        self.healthy().map_or(Micros::ZERO, |profile| profile.startup.max(own))
     }
 
     fn latency(&self) -> Micros {

@@ -11,7 +11,7 @@ use highwater_report::service::FindingReport;
 use highwater_scenario::secrets;
 use highwater_sim::Run;
 use highwater_words::{Lang, texts};
-use maud::{DOCTYPE, PreEscaped, html};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 const STYLE: &str = concat!(include_str!("../page.css"), include_str!("page.css"));
 const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
@@ -41,12 +41,12 @@ pub fn html(
             }
             body {
                 header {
-                    h1 { (finding.summary) }
-                    p { (x.usual_cause(&finding.usual_cause)) }
+                    h1 { (with_code(&finding.summary)) }
+                    p { (with_code(&x.usual_cause(&finding.usual_cause))) }
                 }
                 article {
                     table { @for step in &finding.steps {
-                        tr { th scope="row" { (seconds(step.time_us)) } td { (step.text) } }
+                        tr { th scope="row" { (seconds(step.time_us)) } td { (with_code(&step.text)) } }
                     } }
                     @for Drawn { class, cluster, charts } in pictures.iter().flatten() {
                         div class=(class) {
@@ -71,6 +71,15 @@ pub fn html(
         }
     };
     markup.into_string()
+}
+
+/// What a sentence has between backticks becomes code.
+fn with_code(sentence: &str) -> Markup {
+    html! {
+        @for (index, part) in sentence.split('`').enumerate() {
+            @if index % 2 == 1 { code { (part) } } @else { (part) }
+        }
+    }
 }
 
 /// For one width of the screen: the cluster at the story's instant, and the charts of the run.

@@ -115,6 +115,10 @@ impl Scripts {
         if !parsed.statements().any(|(_, statement)| shapes_cluster(statement)) {
             cluster.insert_str(0, CLUSTER);
         }
+        if !parsed.statements().any(|(_, statement)| matches!(statement, Statement::Program(_))) {
+            // Without this line, `check` and the playground know no program.
+            cluster += &format!("program {}\n", file.program_name());
+        }
         for input in
             inputs.iter().filter(|it| schedule.topics.iter().all(|own| own.name != it.topic))
         {

@@ -63,7 +63,7 @@ pub fn tell(
         FindingKind::Stalled => teller.stall(scenario),
     };
     let (summary, (partitions, instant)) = (teller.summary(harm), teller.scene(began));
-    let is_whole = teller.lost_records().is_none();
+    let is_whole = teller.lost_records().is_none() && trial.ended.driver.crashes().next().is_none();
     teller.steps.sort_by_key(|(time, _)| *time);
     let step = |(time, text): (Time, String)| EvidenceReport { time_us: time.0, text };
     Story {
