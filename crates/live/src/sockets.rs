@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::io;
 use std::net::{self, Ipv6Addr, SocketAddr};
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
@@ -21,6 +21,8 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, watch};
 const UNTAKEN_MAX: usize = 16;
 /// Bytes of responses that wait for the program to read them, on one connection.
 const UNSENT_MAX: u32 = 256 << 20;
+/// How long a port may stay in use after its listener was closed.
+const BIND_MAX: Duration = Duration::from_secs(5);
 /// ENFILE, EMFILE and Windows' WSAEMFILE, which have no `io::ErrorKind`.
 const OUT_OF_FILES: [i32; 3] = [23, 24, 10_024];
 
@@ -117,11 +119,8 @@ async fn accept(
                 tokio::time::sleep(Duration::from_millis(10)).await;
             }
             None => {
-                // A socket that doesn't listen refuses connections, and still keeps the port.
                 drop(listener);
-                let socket = TcpSocket::new_v4()?;
-                socket.set_reuseaddr(cfg!(unix))?;
-                socket.bind(address)?;
+                let socket = keep_port(address).await?;
                 if refuses.wait_for(|refuses| !*refuses).await.is_err() {
                     break;
                 }
@@ -130,6 +129,20 @@ async fn accept(
         }
     }
     Ok(())
+}
+
+/// A socket that doesn't listen refuses connections, and still keeps the port. A process that is
+/// being started has a copy of the last listener for a moment, so this waits for that.
+async fn keep_port(address: SocketAddr) -> io::Result<TcpSocket> {
+    let (socket, deadline) = (TcpSocket::new_v4()?, Instant::now() + BIND_MAX);
+    socket.set_reuseaddr(cfg!(unix))?;
+    while let Err(error) = socket.bind(address) {
+        if error.kind() != io::ErrorKind::AddrInUse || Instant::now() > deadline {
+            return Err(error);
+        }
+        tokio::time::sleep(Duration::from_millis(5)).await;
+    }
+    Ok(socket)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -195,4 +208,11 @@ async fn write(
     while let Some((frame, _room)) = unsent.recv().await
         && writer.write_all(&frame).await.is_ok()
     {}
+}
+
+#[tokio::test]
+async fn a_port_is_kept_although_a_copy_of_its_listener_closes_late() {
+    let (address, copy) = local::listen(&[0]).expect("a port is free");
+    let (kept, ()) = tokio::join!(biased; keep_port(address), async { drop(copy) });
+    assert_eq!(kept.and_then(|socket| socket.local_addr()).ok(), Some(address));
 }
