@@ -213,9 +213,10 @@ impl Scenario {
             Own => Vec::new(),
         };
         if let Some(what) = self.opening_hold(*writes) {
-            let end = lines[0].0;
+            // A follower's waiting fetch would carry the write through the cut, once that heals.
+            let end = lines[0].0 + u64::from(self == LeaderCut);
             lines.insert(
-                lines.partition_point(|(at, _)| *at == end),
+                lines.partition_point(|(at, _)| *at <= end),
                 (end, format!("release {what}")),
             );
             lines.insert(0, (0, format!("hold {what}")));
