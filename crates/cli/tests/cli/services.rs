@@ -195,8 +195,11 @@ fn ctrl_c_ends_the_program_and_all_that_it_started_and_nothing_else() {
 #[test]
 fn each_scenario_is_a_script_that_cluster_accepts() {
     let folder = Folder::with("order.json", "{id}");
+    // Outside a live run, a line can only name a topic that is declared.
+    folder.put("a.hw", "topic invoices\n");
     for name in highwater_live::service::names() {
-        let printed = folder.call(&["test", "--input", "orders=order.json", "--print", name], 0);
+        let printed =
+            folder.call(&["test", "a.hw", "--input", "orders=order.json", "--print", name], 0);
         let compiled = highwater_scenario::compile_live(&printed.stdout);
         assert_eq!(compiled.diagnostics, [], "{}", printed.stdout);
         assert!(highwater_scenario::compile(&printed.stdout).plan.is_some(), "{name}");

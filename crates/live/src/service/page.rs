@@ -46,7 +46,10 @@ pub fn html(
                 }
                 article {
                     table { @for step in &finding.steps {
-                        tr { th scope="row" { (seconds(step.time_us)) } td { (with_code(&step.text)) } }
+                        tr {
+                            th scope="row" { (seconds(step.time_us)) }
+                            td { (with_code(&step.text)) }
+                        }
                     } }
                     @for Drawn { class, cluster, charts } in pictures.iter().flatten() {
                         div class=(class) {
