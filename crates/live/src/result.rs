@@ -10,7 +10,7 @@ use highwater_report::program::{ProgramReport, ProgramResult};
 use highwater_scenario::ast::{Comparison, Expected, Measure};
 use highwater_scenario::expect::Observed;
 use highwater_scenario::{Expectation, Subject};
-use highwater_sim::ActionKind::{Admin, Recovery, Workload};
+use highwater_sim::ActionKind::Recovery;
 use highwater_sim::ledger::{Fate, Presence, RecordRun};
 use highwater_sim::{Ledger, Run};
 use highwater_words::{Texts, texts};
@@ -185,8 +185,7 @@ impl Judge<'_> {
     fn traffic(&mut self) {
         let (report, x, program) = (self.report, self.t.cluster, &self.run.history().program);
         let has_written = !program.written.is_empty() || self.around.has_produced;
-        let is_fault = |kind| !matches!(kind, Recovery | Admin | Workload);
-        let mut kinds = self.script.plan.schedule.actions.iter().map(|timed| timed.action.kind());
+        let has_fault = self.script.first_fault().is_some();
         let checks_cluster = self
             .script
             .plan
@@ -194,7 +193,7 @@ impl Judge<'_> {
             .iter()
             .any(|it| !it.measure.counts_records() && !it.measure.is_about_groups());
         // A client that a fault keeps from every leader sends no record at all.
-        let if_idle = if kinds.any(is_fault) && !checks_cluster { CantTell } else { Passed };
+        let if_idle = if has_fault && !checks_cluster { CantTell } else { Passed };
         let finding = if !report.connected {
             // A connection that was closed says more than that nothing connected.
             let notice = self.around.notices.first().map(String::as_str);

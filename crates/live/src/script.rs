@@ -84,6 +84,13 @@ impl Script {
         named.filter(|name| !creates(name)).cloned().collect()
     }
 
+    /// When its first fault begins, if it has one.
+    pub(crate) fn first_fault(&self) -> Option<Time> {
+        use highwater_sim::ActionKind::{Admin, Recovery, Workload};
+        let mut actions = self.plan.schedule.actions.iter();
+        actions.find(|it| !matches!(it.action.kind(), Recovery | Admin | Workload)).map(|it| it.at)
+    }
+
     /// Whether its first action on the program's process is a start.
     pub(crate) fn starts_program(&self) -> bool {
         use ProgramAction::{Crash, Pause, Start, Stop};

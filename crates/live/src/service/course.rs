@@ -290,8 +290,8 @@ impl<'a> Course<'a> {
 
     /// Whether a fault has reached the cluster or the program.
     fn has_faulted(&self, driver: &Driver) -> bool {
-        self.record.faults.is_some() && driver.circumstances().waiting_lines.is_empty()
-            || self.record.faults.is_some() && self.test.scripts.has_faults()
+        self.record.faults.is_some()
+            && (driver.circumstances().waiting_lines.is_empty() || self.test.scripts.has_faults())
     }
 
     /// Starts a service again that has exited, as its supervisor would.

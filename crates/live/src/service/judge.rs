@@ -32,7 +32,7 @@ pub struct Judgement {
     pub repeated: u64,
 }
 
-/// Why nothing can be learnt from a run, if that is so. It says what to change.
+/// Why a run can't be judged, and what to change. `None` if it can.
 pub fn flaw(test: &Test, trial: &Trial) -> Option<String> {
     let (t, driver) = (texts(test.lang), &trial.ended.driver);
     let (x, around, now) = (t.service, driver.circumstances(), short_instant(driver.run().now()));
@@ -336,7 +336,7 @@ impl Judgement {
         let is_stalled = matches!(trial.record.halt, Some(Halt::Stalled(_)));
         let last_done =
             trial.survey.due().filter(|(_, it)| !it.results.is_empty()).map(|it| it.0).max();
-        // An id that no broker has can wait in a program that stands still.
+        // An id that no broker has can wait in a program that has stalled.
         let waits = |(number, trace): &(u32, &Trace)| {
             trace.waits
                 || is_stalled && trace.places.is_empty() && Some(*number) > last_done
@@ -352,7 +352,7 @@ impl Judgement {
             trial.sent - trial.accepted.range(..trial.sent).next_back().map_or(0, |(it, _)| it + 1);
         match (is_stalled, waiting.len() as u64) {
             (true, 0) if refused > 0 => self.add(FindingKind::Stalled, refused.into(), waiting),
-            // Its results came only when it was told to stop.
+            // Its results came only after SIGTERM.
             (true, 0) if self.harms.is_empty() => {
                 self.doubts.push(t.service.only_at_stop.to_owned())
             }

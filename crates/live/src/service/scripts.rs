@@ -6,7 +6,6 @@ use highwater_protocol::{Micros, Time};
 use highwater_scenario::ast::{Action, Line, NodeRef, Setting, Statement};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{compile_live, parse};
-use highwater_sim::ActionKind::{Admin, Recovery, Workload};
 use highwater_sim::schedule::Values;
 use highwater_words::{Lang, texts};
 
@@ -81,8 +80,7 @@ impl Scripts {
             }
             replaced.push(spec.name.as_str());
         }
-        let is_fault = |kind| !matches!(kind, Recovery | Admin | Workload);
-        let first = schedule.actions.iter().find(|it| is_fault(it.action.kind())).map(|it| it.at);
+        let first = file.first_fault();
         let names = (1..).map(|n| if n == 1 { "feed".to_owned() } else { format!("feed-{n}") });
         let is_free = |name: &String| {
             replaced.contains(&&**name) || schedule.producers.iter().all(|it| it.name != *name)

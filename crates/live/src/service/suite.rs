@@ -79,7 +79,7 @@ pub fn run(
         let (chosen, others): (Vec<_>, Vec<_>) =
             wanted(test).into_iter().partition(|it| it.applies_to(&profile, test.is_job()));
         tell(News::Planned(chosen.len()));
-        parts.extend(bench.all(&chosen, &profile, &mut tell)?);
+        parts.extend(bench.all(&chosen, &profile, &mut tell));
         parts.extend(others.iter().map(|it| Part::new(it.name(), None, Vec::new())));
     }
     Ok(summary::report(test, parts, interrupted.load(Relaxed)))
@@ -140,13 +140,13 @@ impl Bench<'_> {
         Ok((part, profile))
     }
 
-    /// In the order of `scenarios`, although they are told of as they end.
+    /// In the order of `scenarios`, although each is reported as it ends.
     fn all(
         &self,
         scenarios: &[Scenario],
         healthy: &Profile,
         tell: &mut impl FnMut(News),
-    ) -> Result<Vec<Part>, Error> {
+    ) -> Vec<Part> {
         let (next, (done, ended)) = (AtomicUsize::new(0), mpsc::channel());
         let jobs = if self.is_alone { 1 } else { self.test.jobs.min(scenarios.len()) };
         thread::scope(|scope| {
@@ -175,7 +175,7 @@ impl Bench<'_> {
                 parts.push((index, part));
             }
             parts.sort_by_key(|(index, _)| *index);
-            Ok(parts.into_iter().map(|(_, part)| part).collect())
+            parts.into_iter().map(|(_, part)| part).collect()
         })
     }
 

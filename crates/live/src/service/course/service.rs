@@ -117,7 +117,7 @@ impl Course<'_> {
         self.stop_feeding(driver);
         self.commands.board().pace = Pace::Until(total);
         self.enter(Step::Draining, driver);
-        (self.mark, self.record.burst) = (total, Some(driver.run().now()));
+        self.record.burst = Some(driver.run().now());
         let more = total.saturating_sub(self.fed(driver));
         self.each_feed(
             |feed| if more > 0 { format!("produce {feed} {more}") } else { String::new() },
@@ -233,7 +233,6 @@ impl Course<'_> {
             return self.check_stall(driver);
         }
         self.stop_feeding(driver);
-        self.mark = self.fed(driver);
         self.enter(Step::Draining, driver);
         Ok(())
     }
