@@ -125,7 +125,9 @@ fn the_program_is_crashed_stopped_and_started_and_the_run_ends_if_it_stays_down(
     assert_eq!(cluster.post("stop program app for 10ms").0, 200);
     sees("started\nstarted\nstopped\nstarted\n");
     assert!(has_response(write(&cluster)));
-    assert_eq!(cluster.post("crash program app").0, 200);
+    // The run could end before the response to a line that crashes the program at once.
+    assert_eq!(cluster.post("before produce crash program app").0, 200);
+    assert!(!has_response(write(&cluster)));
     let (status, told) = cluster.wait();
     assert!(status == 2 && told.contains("stopped before it reported success"), "{told}");
 }
