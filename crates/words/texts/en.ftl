@@ -6938,6 +6938,7 @@ service-set-aside = Ids that went to { $topic }, and don't count as lost: { $cou
 # $count, $all
 service-filtered = { $count } of { $all } ids gave no result even without a fault. Such ids aren't judged.
 service-no-expectations = The file's `expect` lines weren't checked. `highwater cluster` checks them.
+service-evicted-early = Members were removed from their groups at once. Kafka waits for their sessions to end, usually 45 s.
 # $count, $all, $names
 service-it-lost = Your service lost records in { $count } of { $all } scenarios: { $names }.
 # $count, $all, $names

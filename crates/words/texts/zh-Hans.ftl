@@ -4901,6 +4901,7 @@ service-fed-again = 之后的正常运行使用了同样的 id，所以你的数
 service-set-aside = { $count } 个 id 被写入 { $topic }，不算丢失。
 service-filtered = 即使没有故障，{ $all } 个 id 中也有 { $count } 个没有结果。这样的 id 不参与判断。
 service-no-expectations = 没有检查文件中的 `expect` 行。`highwater cluster` 会检查它们。
+service-evicted-early = 成员被立即移出了消费者组。Kafka 会等到它们的会话结束，通常是 45 s。
 service-it-lost = 你的服务在 { $all } 个场景中的 { $count } 个里丢失了消息：{ $names }。
 service-it-stalled = 你的服务在 { $all } 个场景中的 { $count } 个里停滞：{ $names }。
 service-it-repeated = 你的服务在 { $all } 个场景中的 { $count } 个里重复了消息：{ $names }。

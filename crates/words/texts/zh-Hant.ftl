@@ -4901,6 +4901,7 @@ service-fed-again = 之後的正常執行使用了同樣的 id，所以你的資
 service-set-aside = { $count } 個 id 被寫入 { $topic }，不算遺失。
 service-filtered = 即使沒有故障，{ $all } 個 id 中也有 { $count } 個沒有結果。這樣的 id 不列入判斷。
 service-no-expectations = 沒有檢查檔案中的 `expect` 行。`highwater cluster` 會檢查它們。
+service-evicted-early = 成員被立即移出了消費者群組。Kafka 會等到它們的 session 結束，通常是 45 s。
 service-it-lost = 你的服務在 { $all } 個情境中的 { $count } 個裡遺失了訊息：{ $names }。
 service-it-stalled = 你的服務在 { $all } 個情境中的 { $count } 個裡停滯：{ $names }。
 service-it-repeated = 你的服務在 { $all } 個情境中的 { $count } 個裡重複了訊息：{ $names }。

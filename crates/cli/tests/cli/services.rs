@@ -62,7 +62,8 @@ impl Tested {
 #[test]
 fn a_loss_a_repeat_and_a_stall_are_found_and_correct_services_are_not_accused() {
     let [brief, once] = [&["--wait", "6s"][..], &["--once"]].map(|more| [&SINK, more].concat());
-    let unsaved = "at 0s before commit crash program app for 100ms\n";
+    let unsaved = "at 0s before commit crash program app for 100ms\n\
+        at 0s before commit evict program app\n";
     let [lost, repeated, stalled, correct, tolerated, filtered] = all([
         (KILL, &brief, "commits-first"),
         (unsaved, &once, "saves-first"),
@@ -76,6 +77,7 @@ fn a_loss_a_repeat_and_a_stall_are_found_and_correct_services_are_not_accused() 
     stalled.has(1, &["stalled"], "The program is still running");
     correct.has(0, &[], "Longest outage tried: 100 ms");
     tolerated.has(0, &[], "`--once` makes them findings");
+    assert!(tolerated.printed.contains("sessions") && !correct.printed.contains("sessions"));
     filtered.has(0, &[], "gave no result even without a fault");
     assert!(lost.printed.starts_with("Your program will be started and killed many times."));
 

@@ -12,6 +12,8 @@ use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramResult;
 use highwater_report::service::{FindingReport, ScenarioReport, ServiceReport};
 use highwater_scenario::secrets;
+use highwater_sim::Action;
+use highwater_sim::schedule::ProgramAction;
 use highwater_words::texts;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
 use std::sync::{Arc, mpsc};
@@ -53,7 +55,10 @@ impl Part {
         let result =
             if doubts.is_empty() { ProgramResult::Passed } else { ProgramResult::CantTell };
         let notices = &trial.ended.driver.circumstances().notices;
-        let caveats = [&trial.ended.outcome.report.caveats[..], notices].concat();
+        let mut caveats = [&trial.ended.outcome.report.caveats[..], notices].concat();
+        let (script, evict) = (trial.ended.driver.script(), Action::Program(ProgramAction::Evict));
+        let has_evicted = script.plan.schedule.actions.iter().any(|timed| timed.action == evict);
+        caveats.extend(has_evicted.then(|| texts(script.source.lang).service.evicted_early.into()));
         Part { caveats, ..Part::new(name, Some(result), doubts) }
     }
 }
