@@ -49,6 +49,7 @@ const SLOW_TESTS: &[&str] = &[
     "nothing_is_invented_when_logs_are_missing",
     "omissions::",
     "releases::calls::",
+    "releases::service::a_test_has",
     "run::fates_add_up",
     "run::world_and_history_agree",
     "state::tests::verdict",
@@ -241,14 +242,7 @@ fn javascript_package(context: &Context, workshop: &Workshop, tally: &mut Tally)
     tally.command("examples in JavaScript", node.arg(&package))?;
     let mut cargo = native_cargo(context);
     cargo.env("HIGHWATER_PACKAGE", &package);
-    cargo.args([
-        "test",
-        "--quiet",
-        "--tests",
-        "the_package_has_the_same_exports",
-        "--",
-        "--ignored",
-    ]);
+    cargo.args(["test", "--quiet", "--tests", "the_package_has", "--", "--ignored"]);
     tally.tests("exports of earlier releases", &mut cargo)?;
     let mut node = workshop.command("node");
     node.arg("crates/wasm/tests/packed.mjs").arg(&package).arg("target/packed");

@@ -8,16 +8,20 @@ use highwater_web_messages::storage;
 use highwater_web_messages::wire::Opening;
 
 /// Each line has a key or `link`, the stored value, and what the page must make of it, as JSON.
-const RECORDS: [&str; 5] = [
+const RECORDS: [&str; 6] = [
     include_str!("../../../releases/1b3b6b4/storage.txt"),
     include_str!("../../../releases/d7591ff9/storage.txt"),
     include_str!("../../../releases/0.2.0/storage.txt"),
     include_str!("../../../releases/0.3.0/storage.txt"),
     include_str!("../../../releases/0.4.0/storage.txt"),
+    include_str!("../../../releases/0.5.0/storage.txt"),
 ];
 
 /// Each was saved from a link to `single.hw` at 6.5 s, with `safe.hw` as the earlier run.
-const SINGLE_FILES: [&str; 1] = [include_str!("../../../releases/0.4.0/stored/single.html")];
+const SINGLE_FILES: [&str; 2] = [
+    include_str!("../../../releases/0.4.0/stored/single.html"),
+    include_str!("../../../releases/0.5.0/stored/single.html"),
+];
 
 /// What the page makes of a stored value.
 fn opened(key: &str, value: String) -> String {

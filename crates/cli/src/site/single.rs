@@ -151,7 +151,10 @@ mod tests {
 
     #[test]
     fn files_of_releases_are_known_with_their_scripts() {
-        const FILES: [&str; 1] = [include_str!("../../../../releases/0.4.0/stored/single.html")];
+        const FILES: [&str; 2] = [
+            include_str!("../../../../releases/0.4.0/stored/single.html"),
+            include_str!("../../../../releases/0.5.0/stored/single.html"),
+        ];
         let script = include_str!("../../../../releases/files/single.hw");
         let folder = tempfile::tempdir().unwrap();
         let path = &folder.path().join("a.html");

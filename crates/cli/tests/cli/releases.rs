@@ -8,9 +8,12 @@ mod cluster;
 mod documents;
 mod element;
 mod examples;
+mod figure;
 mod flags;
 mod record;
 mod schemas;
+#[cfg(unix)]
+mod service;
 mod setups;
 mod shape;
 mod single;
@@ -108,4 +111,5 @@ documentation! {
     crates_0_2_0: "0.2.0",
     crates_0_3_0: "0.3.0",
     crates_0_4_0: "0.4.0",
+    crates_0_5_0: "0.5.0",
 }

@@ -1,7 +1,7 @@
 //! `highwater test`, with this test program as the service. `e2e/clients` has real clients and the
 //! whole catalogue.
 
-mod program;
+pub mod program;
 
 use crate::cluster::client::eventually;
 use crate::folder::Folder;
@@ -10,10 +10,10 @@ use serde_json::{Value, json};
 use std::process::{Command, Stdio};
 use std::thread;
 
-const CLUSTER: &str = "brokers 1\ncluster offsets.topic.replication.factor=1 \
+pub const CLUSTER: &str = "brokers 1\ncluster offsets.topic.replication.factor=1 \
     offsets.topic.num.partitions=1\ntopic orders\ntopic other\n";
-const KILL: &str = "at 0s after commit crash program app for 100ms\n";
-const SINK: [&str; 4] = ["--input", "orders=order.json", "--results", "cat db"];
+pub const KILL: &str = "at 0s after commit crash program app for 100ms\n";
+pub const SINK: [&str; 4] = ["--input", "orders=order.json", "--results", "cat db"];
 const SECRET: &str = "4111-1111";
 
 struct Tested {

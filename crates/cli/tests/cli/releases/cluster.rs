@@ -16,7 +16,7 @@ const SCRIPT: &str = "topic orders replicas=[1]\nstartup 10ms\nat 5h crash broke
 /// Notes its variables, and ends with the status that it reads.
 const PROGRAM: &str = "env > variables; echo $KAFKA_BOOTSTRAP_SERVERS; \
     echo $HIGHWATER_URL; read status; exit $status";
-const FIELD: &str = "field ";
+pub const FIELD: &str = "field ";
 
 /// The runs of `releases/program.cjs` that a record keeps, each with the program's exit status.
 const RUNS: [(&str, &str); 2] = [("passed", "0"), ("failed", "3")];
@@ -113,18 +113,30 @@ pub fn store(tool: &Path, checkout: &Path, stored: &Path) {
     }
 }
 
-#[test]
-fn a_program_gets_the_same_variables_routes_and_statuses() {
-    let today = of(Path::new(TOOL));
+/// Asserts that each line of the records' file `name` is among today's. Fields may become `null`.
+pub fn hold_lines(name: &str, today: &BTreeSet<String>) {
     let fields = today.iter().filter_map(|line| line.strip_prefix(FIELD));
     let fields = fields.map(str::to_owned).collect();
-    hold_in(&records_with("cluster.txt"), "cluster.txt", |recorded, _| {
+    hold_in(&records_with(name), name, |recorded, _| {
         let problem = |line: &str| match line.strip_prefix(FIELD) {
             Some(field) => broken(field, &fields),
             None => (!today.contains(line)).then(|| format!("{line} is gone")),
         };
         entries(recorded).filter_map(problem).collect()
     });
+}
+
+#[test]
+fn a_program_gets_the_same_variables_routes_and_statuses() {
+    hold_lines("cluster.txt", &of(Path::new(TOOL)));
+}
+
+/// Whether the tool has told the exit status and the verdict that a journal has saved.
+pub fn shows_its_result(saved: &Value, told: &str) -> bool {
+    let result = &saved["result"];
+    let mut verdict = result["verdict"].as_array().expect("it has a verdict").iter();
+    told.contains(&format!("ended with exit status {}", result["status"]))
+        && verdict.all(|line| told.contains(line.as_str().expect("it is text")))
 }
 
 /// Asserts that a journal gives the `original` report's result again, or is shown whole without
@@ -148,6 +160,8 @@ fn opens(journal: &str, original: &Value) -> bool {
     // A released script never has errors.
     let has_reason = told.contains("reached hash") || told.contains("can't carry out");
     assert!(told.contains("There is no verdict") && has_reason, "{told}");
+    // Version 0.4.0 saved no result.
+    assert!(saved["result"].is_null() || shows_its_result(&saved, &told), "{told}");
     let (script, requests) = shown.split_once("# Requests\n").expect("it lists the requests");
     assert!(script.contains(saved["script"].as_str().expect("it is text")), "{script}");
     assert_eq!(Some(requests.lines().count()), saved["entries"].as_array().map(Vec::len));

@@ -1,6 +1,6 @@
 //! Makes the record of a release from its tool, its package and its source.
 
-use super::{calls, documents, element, entries, examples, flags, read, schemas};
+use super::{calls, documents, element, entries, examples, figure, flags, read, schemas};
 use super::{setups, single, typescript};
 use crate::tool::root;
 use std::path::{Path, PathBuf};
@@ -43,6 +43,8 @@ fn record_a_release() {
     {
         write("cluster.txt", lines(super::cluster::of(&tool)));
         super::cluster::store(&tool, &checkout, &record.join("stored"));
+        write("test.txt", lines(super::service::of(&tool)));
+        super::service::store(&tool, &record.join("stored"));
     }
     let calls = read(root().join("releases/calls.txt"));
     let played = calls::play(&tool, &record, entries(&calls), &mut calls::Answers::new());
@@ -53,6 +55,8 @@ fn record_a_release() {
     }
     write("site.txt", site(&tool));
     write("package.d.ts", typescript::plain(&read(package.join("highwater_wasm.d.ts"))));
+    write("high-water.js.txt", read(package.join("high-water.js")));
+    write("figure-calls.txt", lines(figure::calls(&package)));
     write("crates.rs", documentation(&checkout));
     let commit = Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&checkout).output();
     write("commit.txt", String::from_utf8(commit.expect("git starts").stdout).expect("a hash"));

@@ -6,7 +6,7 @@ use crate::enums;
 use crate::tool::root;
 use serde_json::Value;
 
-pub const FILES: [&str; 9] = [
+pub const FILES: [&str; 10] = [
     "report.schema.json",
     "why.schema.json",
     "advise.schema.json",
@@ -16,6 +16,7 @@ pub const FILES: [&str; 9] = [
     "diff.schema.json",
     "sweep.schema.json",
     "cluster.schema.json",
+    "test.schema.json",
 ];
 
 fn shape(schema: &Value, whole: &Value) -> Shape {
