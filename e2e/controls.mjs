@@ -112,6 +112,7 @@ export const ui = {
   valueField: `${by("value-menu")} [type="text"]`,
   correct: by("correct"),
   problemCount: by("problem-count"),
+  unfinished: by("unfinished"),
   reset: by("reset"),
   useLines: by("use-lines"),
   settingsToggle: by("settings-toggle"),

@@ -208,6 +208,7 @@ page-problem-count =
     }
 # $line, $column
 page-problem-at = Line { $line }, column { $column }
+page-not-run-yet = Not run yet
 page-no-run = This script has errors and cannot run.
 page-no-run-here = Open it in the playground to fix them.
 page-severity-error = Error

@@ -188,6 +188,7 @@ page-script-label = 脚本文本
 page-no-problems = 脚本无误
 page-problem-count = { $count } 个问题
 page-problem-at = 第 { $line } 行第 { $column } 列
+page-not-run-yet = 尚未运行
 page-no-run = 此脚本有错误，无法运行。
 page-no-run-here = 请在 Highwater 中打开并修改。
 page-severity-error = 错误

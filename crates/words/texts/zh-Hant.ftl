@@ -188,6 +188,7 @@ page-script-label = 腳本文字
 page-no-problems = 腳本無誤
 page-problem-count = { $count } 個問題
 page-problem-at = 第 { $line } 行第 { $column } 欄
+page-not-run-yet = 尚未執行
 page-no-run = 此腳本有錯誤，無法執行。
 page-no-run-here = 請在 Highwater 中開啟並修改。
 page-severity-error = 錯誤

@@ -52,8 +52,8 @@ pub use presets::{
 };
 pub use run::{CutShort, Done, Job, Past, begin_run};
 pub use script::{
-    Edit, Script, edit_between, in_common, insert_action, replaced, says_the_same, utf16_place,
-    word_before,
+    Edit, Script, edit_between, in_common, insert_action, line_at, replaced, says_the_same,
+    utf16_place,
 };
 pub use settings::{Listed, Written, chosen, edited, set, settings};
 pub use title::{example_changed, gist, name, named, plot};

@@ -29,6 +29,7 @@ mod suggestions;
 mod sweeping;
 #[cfg(test)]
 mod tests;
+mod typing;
 mod watching;
 mod window;
 
@@ -125,8 +126,8 @@ pub struct State {
     is_partition_alone: bool,
     /// Whether the language's reference is open.
     pub reference: bool,
-    /// Where the word ends that the reader is typing.
-    typing: Option<u32>,
+    /// `None` unless the reader is typing a line.
+    typing: Option<typing::Typing>,
     pub looked_up: AttrValue,
     /// `None` while the settings are closed.
     pub settings: Option<crate::engine::Listed>,
@@ -349,7 +350,7 @@ impl State {
                 self.is_partition_alone = true;
             }
             Msg::ShowReference(open) => self.reference = open,
-            Msg::Typing(place) => self.set_typing(place),
+            Msg::Typing(is_typing) => self.set_typing(is_typing),
             Msg::Undo => self.take_back(),
             Msg::Redo => self.redo(),
             Msg::Jump(line, column) => self.jump(line, column),

@@ -117,8 +117,8 @@ pub enum Msg {
     /// Open the language's reference at this word.
     LookUp(String),
     ShowReference(bool),
-    /// The reader is typing a word that ends here (UTF-16 code units), or no longer is.
-    Typing(Option<u32>),
+    /// The reader begins to type in a line, or has left it.
+    Typing(bool),
     /// Take back the last change of the script.
     Undo,
     Redo,

@@ -204,14 +204,15 @@ pub fn Editor(props: &EditorProps) -> Html {
             props.port.fold();
         }
     }
-    let (problems, link_length) = match &*problems {
-        View::Problems(found) => (&found.list[..], found.link_length),
-        _ => (&[][..], None),
+    let (problems, unfinished, link_length) = match &*problems {
+        View::Problems(found) => (&found.list[..], found.unfinished, found.link_length),
+        _ => (&[][..], None, None),
     };
+    let status = head::status(&ui, problems, unfinished, x);
     let html = plain.map(|(html, _)| Html::from_html_unchecked(html.clone().into()));
     html! {
         <div class="writing" data-testid="problems" data-count={problems.len().to_string()}>
-            { head::head(&ui, problems, plain.map_or(steps, |it| it.1), props.settings, x) }
+            { head::head(&ui, status, plain.map_or(steps, |it| it.1), props.settings, x) }
             <div class="editor">
                 <textarea ref={field} aria-label={x.script_label}
                     spellcheck="false" autocapitalize="off" autocomplete="off" oninput={typed}

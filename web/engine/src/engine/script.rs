@@ -116,12 +116,10 @@ fn session_of(script: &Script, action: &str) -> Micros {
     member.map_or(Micros::ZERO, |member| member.config.session_timeout_ms)
 }
 
-/// The number of the line that a place is in, and where the word begins that ends there. Both
-/// places are in UTF-16 code units.
-pub fn word_before(text: &str, place: u32) -> (u32, u32) {
+/// The number of the line that a place is in. The place is in UTF-16 code units.
+pub fn line_at(text: &str, place: u32) -> u32 {
     let before = &text[..highwater_scenario::span::byte_offset(text, place as usize)];
-    let start = before.trim_end_matches(|c: char| !c.is_whitespace()).len();
-    (before.matches('\n').count() as u32 + 1, utf16_offset(text, start) as u32)
+    before.matches('\n').count() as u32 + 1
 }
 
 /// The change from one text to another; `line` is what it comes down to, for people.

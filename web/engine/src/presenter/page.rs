@@ -24,7 +24,7 @@ impl State {
             refused: self.refused.clone(),
             bad_link: self.bad_link.clone(),
             stale: self.is_stale() && !self.is_half_typed(),
-            empty: self.script.is_blank() && done.is_none(),
+            empty: (self.script.is_blank() || self.is_half_typed()) && done.is_none(),
             errors: self.script.problem_count(true) > 0 && !self.is_half_typed(),
             progress: self.progress(),
             cut_short: done.and_then(|done| self.cut_short(done)),

@@ -39,8 +39,10 @@ pub fn start(lang: Lang) -> View {
 impl State {
     /// The problems of the script, and its size.
     pub(super) fn problems(&self) -> View {
+        let (list, waiting) = self.sorted_problems();
         View::Problems(Problems {
-            list: self.shown_problems(),
+            list,
+            unfinished: waiting.iter().find(|it| it.error).map(|it| (it.line, it.column)),
             // Many programs cut longer links.
             link_length: self.link_length().filter(|length| *length > 2_000),
         })

@@ -27,7 +27,7 @@ pub(super) struct Search {
 impl State {
     pub fn next_step(&self) -> Next {
         let Some(done) = self.done.as_ref().filter(|_| !self.is_stale()) else {
-            return Next::Nothing;
+            return self.kept_next_step();
         };
         if let Some(compared) = self.before.contrasted.as_ref().filter(|_| !self.before.is_pinned) {
             let (x, [before, after]) = (self.texts(), compared.settings());

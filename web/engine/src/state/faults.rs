@@ -182,7 +182,7 @@ impl State {
         if keep && hold.written != hold.base {
             let number = match hold.grip {
                 Grip::Fault(handle, _) => handle.line,
-                Grip::Value(place, _) => engine::word_before(&hold.base, place).0,
+                Grip::Value(place, _) => engine::line_at(&hold.base, place),
             };
             let line = line_of(&hold.written, number);
             self.echo(self.texts().line_changed(&line));

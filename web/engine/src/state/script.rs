@@ -7,7 +7,6 @@ use crate::engine::{self, Done, Script};
 use crate::library::Library;
 use crate::msg::{Desk, Effect, Overlay, Tab};
 use crate::shared::Shared;
-use crate::view::Problem;
 use highwater_protocol::Time;
 use highwater_scenario::link::{self, Link, Window};
 use highwater_scenario::presets::menu;
@@ -22,6 +21,7 @@ impl State {
     /// The editor's text is now `text`.
     pub(super) fn typed(&mut self, text: String) {
         if *self.text != *text {
+            self.keep_next_step();
             self.redo.clear();
             self.follow(&text);
             self.take(text);
@@ -356,35 +356,6 @@ impl State {
     /// Marks the problems of the script in the editor.
     pub(super) fn mark(&self) -> Effect {
         Effect::Mark(self.shown_problems())
-    }
-
-    /// The problems of the script, without those of a word that the reader hasn't finished.
-    pub fn shown_problems(&self) -> Vec<Problem> {
-        let mut problems = self.script.problems(self.lang);
-        if let Some(place) = self.typing {
-            let (line, word) = engine::word_before(self.script.text(), place);
-            problems.retain(|problem| problem.line != line || problem.to <= word);
-        }
-        problems
-    }
-
-    /// Whether the script can't run only because of such a word.
-    pub fn is_half_typed(&self) -> bool {
-        self.typing.is_some()
-            && self.script.problem_count(true) > 0
-            && !self.shown_problems().iter().any(|problem| problem.error)
-    }
-
-    pub(super) fn set_typing(&mut self, place: Option<u32>) {
-        self.typing = place;
-        // A text that hasn't been read yet is marked when it is.
-        if self.script.text() == &*self.text {
-            self.effects.push(self.mark());
-        }
-    }
-
-    pub fn typing(&self) -> Option<u32> {
-        self.typing
     }
 
     /// The text is another one than a control made last: what a note offers to take back is no more

@@ -186,6 +186,11 @@ fn time() {
 }
 
 #[test]
+fn typing() {
+    check("typing", include_str!("../../tests/pages/typing.txt"));
+}
+
+#[test]
 fn values() {
     check("values", include_str!("../../tests/pages/values.txt"));
 }

@@ -1,11 +1,8 @@
-// What the editor does while a word is typed: Tab completes it, and the page holds its errors back.
+// What the editor does during typing: Tab completes a word, and the page holds the line's errors back.
 import { acceptCompletion, completionStatus } from "@codemirror/autocomplete";
 import { Prec } from "@codemirror/state";
 import { ViewPlugin, keymap } from "@codemirror/view";
-import { element, prose } from "./parts.js";
-
-/** After this long without a key, a word that nothing completes counts as finished. */
-const REST_MS = 2500;
+import { byPage, element, prose } from "./parts.js";
 
 /**
  * Tab accepts a completion, also one that is still on its way. Without one, it leaves the editor.
@@ -32,38 +29,38 @@ export function tabCompletes() {
 }
 
 /**
- * Where the word ends that was just typed, shortened or completed; nothing after any other change.
+ * Whether a change is typing within one line. A line break, a paste, an undo and a control's edit are not.
  * @param {import("@codemirror/view").ViewUpdate} update
  */
-function wordEnd({ state, startState, transactions }) {
-  const { head, empty } = state.selection.main;
-  const isKey = transactions.some((it) => it.isUserEvent("input.type") || it.isUserEvent("delete.backward"));
-  const isOne = Math.abs(state.doc.length - startState.doc.length) === 1;
-  const isCompleted = transactions.some((it) => it.isUserEvent("input.complete"));
-  return ((isKey && isOne) || isCompleted) && empty && /^\S\s?$/.test(state.sliceDoc(head - 1, head + 1)) ? head : undefined;
+function isTyped({ state, startState, transactions, changes }) {
+  const has = (/** @type {string} */ event) => transactions.some((it) => it.isUserEvent(event));
+  if (transactions.some((it) => it.annotation(byPage))) return false;
+  if (has("delete")) return state.doc.lines === startState.doc.lines;
+  let breaksLine = false;
+  changes.iterChangedRanges((_from, _to, from, to) => {
+    breaksLine ||= state.doc.lineAt(from).to < to;
+  });
+  return (has("input.type") || has("input.complete")) && !breaksLine;
 }
 
 /**
- * Reports where the word ends that is being typed, and when it is finished.
- * @param {(place?: number) => void} tell
+ * Reports when the reader begins to type in a line, and when the cursor or the focus leaves it.
+ * @param {(isTyping: boolean) => void} tell
  */
 export function halfTyped(tell) {
-  /** @type {number | undefined} */
-  let place;
-  /** @type {number | undefined} */
-  let timer;
-  /** @param {number} [now] */
-  const set = (now) => {
-    clearTimeout(timer);
-    if (now !== place) tell((place = now));
+  /** @type {number | undefined} The number of that line. */
+  let typed;
+  /** @param {number} [line] */
+  const set = (line) => {
+    if (line !== typed) tell(line !== undefined);
+    typed = line;
   };
   return ViewPlugin.define((view) => ({
     /** @param {import("@codemirror/view").ViewUpdate} update */
     update(update) {
-      if (update.focusChanged && !view.hasFocus) return set();
-      if (!update.docChanged && !update.selectionSet) return;
-      set(wordEnd(update));
-      timer = window.setTimeout(() => completionStatus(view.state) || set(), REST_MS);
+      const line = update.state.doc.lineAt(update.state.selection.main.head).number;
+      if (update.docChanged) set(isTyped(update) ? line : undefined);
+      else if (line !== typed || (update.focusChanged && !view.hasFocus)) set();
     },
   }));
 }

@@ -11,6 +11,8 @@ use serde::{Deserialize, Serialize};
 pub struct Problems {
     /// In the order of the text.
     pub list: Vec<Problem>,
+    /// Line and column of the first error that waits until the reader has finished a line.
+    pub unfinished: Option<(u32, u32)>,
     pub link_length: Option<usize>,
 }
 

@@ -51,8 +51,8 @@ pub fn answers(
     let steps: Closure<dyn FnMut(bool, bool)> =
         Closure::new(move |undo, redo| steps.set([undo, redo]));
     let typed = on.clone();
-    let typing: Closure<dyn FnMut(Option<u32>)> =
-        Closure::new(move |at| typed.emit(Msg::Typing(at)));
+    let typing: Closure<dyn FnMut(bool)> =
+        Closure::new(move |is_typing| typed.emit(Msg::Typing(is_typing)));
     let changed: Closure<dyn FnMut(String, bool)> = Closure::new(move |text: String, stepped| {
         let known = text.clone();
         on.emit(if stepped { Msg::Stepped(text) } else { Msg::Text(text) });

@@ -6,8 +6,25 @@ use crate::store::Ui;
 use crate::view::Problem;
 use yew::prelude::*;
 
+/// Leads to the worst problem, whose line can be out of sight. If that is in an `unfinished` line,
+/// it says that the run on screen is an earlier one.
+pub fn status(ui: &Ui, problems: &[Problem], unfinished: Option<(u32, u32)>, x: &Texts) -> Html {
+    let count = || x.problem_count(&problems.len().to_string());
+    let error = problems.iter().find(|it| it.error);
+    let (class, id, words, (line, column)) = match (error, unfinished, problems.first()) {
+        (Some(it), ..) => ("error", "problem-count", count(), (it.line, it.column)),
+        (_, Some(place), _) => ("unfinished", "unfinished", x.not_run_yet.to_owned(), place),
+        (.., Some(it)) => ("warning", "problem-count", count(), (it.line, it.column)),
+        _ => return Html::default(),
+    };
+    html! {
+        <button class={classes!("link", class)} onclick={ui.say(Msg::Jump(line, column))}
+            data-testid={id}>{ words }</button>
+    }
+}
+
 /// `steps` says whether there is something to undo, and to redo.
-pub fn head(ui: &Ui, problems: &[Problem], steps: [bool; 2], settings: bool, x: &Texts) -> Html {
+pub fn head(ui: &Ui, status: Html, steps: [bool; 2], settings: bool, x: &Texts) -> Html {
     let step = |id: &'static str, act: &'static str, words: &'static str, msg| {
         html! {
             <button class="link" onclick={ui.say(msg)} data-testid={id} data-act={act}>
@@ -15,20 +32,10 @@ pub fn head(ui: &Ui, problems: &[Problem], steps: [bool; 2], settings: bool, x: 
             </button>
         }
     };
-    // Its line can be out of sight.
-    let worst = problems.iter().find(|it| it.error).or(problems.first());
     html! {
         <header class="script-head">
             <h2>{ x.tab_script }</h2>
-            <span role="status">
-                if let Some(worst) = worst {
-                    <button class={if worst.error { "link error" } else { "link warning" }}
-                        onclick={ui.say(Msg::Jump(worst.line, worst.column))}
-                        data-testid="problem-count">
-                        { x.problem_count(&problems.len().to_string()) }
-                    </button>
-                }
-            </span>
+            <span role="status">{ status }</span>
             if steps[0] { { step("undo", "Undo", x.undo, Msg::Undo) } }
             if steps[1] { { step("redo", "Redo", x.redo, Msg::Redo) } }
             <button class="link" onclick={ui.say(Msg::ShowSettings(!settings))}
