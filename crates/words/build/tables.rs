@@ -106,7 +106,8 @@ pub fn with_statuses(mut tables: Tables, list: &str) -> Result<Tables, Vec<Strin
 }
 
 fn read<'a>(source: &'a Source, problems: &mut Vec<String>) -> Messages<'a> {
-    let line = |at: usize| 1 + source.text[..at].matches('\n').count();
+    let breaks = Vec::from_iter(source.text.match_indices('\n').map(|(place, _)| place));
+    let line = |at: usize| 1 + breaks.partition_point(|place| *place < at);
     let resource = parser::parse(source.text.as_str()).unwrap_or_else(|(resource, errors)| {
         let said = |error: &parser::ParserError| {
             format!("{}:{}: {}", source.name, line(error.pos.start), error.kind)
