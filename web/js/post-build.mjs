@@ -1,34 +1,17 @@
 // Finishes a build of the page. Trunk calls this as its `post_build` hook, and so does page.mjs.
 // It adds the texts, the lessons, the article and the figure. For a release it also optimises, minifies and draws
-// the first picture. `HIGHWATER_PROFILE` names a quicker profile of Cargo, whose modules stay as they are.
+// the first picture. `HIGHWATER_PROFILE` names a quicker profile of Cargo.
 import { transformSync } from "esbuild";
-import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { addArticle } from "./article.mjs";
-import { addFigure } from "./figure.mjs";
+import { addFigure, compileFigure } from "./figure.mjs";
 import { addFirstPicture } from "./first-picture.mjs";
-import { LANGUAGES } from "./languages.mjs";
 import { optimise } from "./optimise.mjs";
+import { step } from "./progress.mjs";
 import { addSingle } from "./single.mjs";
-
-/**
- * Writes a file of texts and a file of lessons for each language.
- * @param {string} folder
- */
-function addTexts(folder) {
-  const example = ["run", "--quiet", "-p", "highwater-words", "--example", "files"];
-  execFileSync("cargo", [...example, "--", folder], { stdio: "inherit" });
-  const lessons = readdirSync("docs/lessons").filter((name) => /^\d+-[\w-]+\.md$/.test(name));
-  for (const lang of LANGUAGES) {
-    const { language, region } = new Intl.Locale(lang).maximize();
-    const ending = lang === "en" ? ".md" : `.${language}-${region}.md`;
-    const paths = lessons.sort().map((name) => join("docs/lessons", name.replace(/\.md$/, ending)));
-    const texts = paths.map((path) => readFileSync(path, "utf8"));
-    writeFileSync(join(folder, `lessons-${lang}.txt`), texts.join("\f"));
-  }
-}
+import { addTexts } from "./texts.mjs";
 
 /**
  * Removes comments from the document, and adds what web/js/src/start needs to know of the build.
@@ -52,21 +35,22 @@ function finishDocument(folder) {
 /** @param {string} folder */
 async function release(folder) {
   const paths = readdirSync(folder).map((name) => join(folder, name));
-  const cargoProfile = process.env.HIGHWATER_PROFILE || "wasm-release";
-  const optimised = cargoProfile === "wasm-release" ? paths.filter((path) => path.endsWith(".wasm")) : [];
-  await Promise.all([addFigure(folder, cargoProfile), ...optimised.map(optimise)]);
+  const modules = paths.filter((path) => path.endsWith(".wasm"));
+  await Promise.all([addFigure(folder, cargoProfile, figure), ...modules.map((path) => optimise(path, cargoProfile))]);
   for (const path of [...paths.filter((path) => path.endsWith(".js")), join(folder, "highwater_figure.js")]) {
     const source = readFileSync(path, "utf8");
     const { code } = transformSync(source, { minify: true, target: "es2022", legalComments: "inline" });
     writeFileSync(path, code);
   }
   finishDocument(folder);
-  await addFirstPicture(folder);
+  await step("drawing the first picture", () => addFirstPicture(folder));
 }
 
 const { TRUNK_PROFILE: profile, TRUNK_STAGING_DIR: staging } = process.env;
 if (!staging) throw new Error("TRUNK_STAGING_DIR is not set: run `cargo xtask build` instead");
-addTexts(staging);
+const cargoProfile = profile === "release" ? process.env.HIGHWATER_PROFILE || "wasm-release" : "wasm-dev";
+const figure = await compileFigure(cargoProfile);
+addTexts(staging, figure.texts);
 addArticle(staging);
-await (profile === "release" ? release(staging) : addFigure(staging, "wasm-dev"));
+await (profile === "release" ? release(staging) : addFigure(staging, cargoProfile, figure));
 addSingle(staging, profile === "release");

@@ -19,20 +19,21 @@ const TYPES = {
 
 /**
  * Serves `root` below `base`, by default on any free port. Returns the page's `url`, `put` to add
- * documents, `changed` to notify pages that listen to `changes`, and `close`. `cache` is what browsers
- * are told about storing the files.
+ * documents, and `close`.
  * @param {string} root
+ * @param {object} [options]
+ * @param {number} [options.port]
+ * @param {string} [options.base]
+ * @param {string} [options.cache] What browsers are told about storing the files.
+ * @param {(name: string, response: import("node:http").ServerResponse) => Promise<boolean>} [options.intercept] Gets each
+ * request first, and says whether it has taken it.
  */
-export async function serve(root, { port = 0, base = BASE, cache = "no-store" } = {}) {
+export async function serve(root, { port = 0, base = BASE, cache = "no-store", intercept } = {}) {
   /** @type {Map<string, { body: string | Buffer, type: string, headers?: Record<string, string> }>} */
   const extra = new Map();
-  /** @type {Set<import("node:http").ServerResponse>} */
-  const listeners = new Set();
 
-  /** @param {string} path */
-  async function find(path) {
-    if (!path.startsWith(base)) return null;
-    const name = path.slice(base.length).replace(/(^|\/)$/, "$1index.html");
+  /** @param {string} name */
+  async function find(name) {
     if (extra.has(name)) return extra.get(name);
     // `normalize` of an absolute path cannot climb above its root.
     const body = await readFile(join(root, normalize(`/${name}`)));
@@ -41,12 +42,10 @@ export async function serve(root, { port = 0, base = BASE, cache = "no-store" } 
 
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url ?? "/", "http://localhost").pathname);
-    if (path === `${base}changes`) {
-      response.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();
-      listeners.add(response);
-      return response.on("close", () => listeners.delete(response));
-    }
-    const found = await find(path).catch(() => null);
+    if (!path.startsWith(base)) return response.writeHead(404).end();
+    const name = path.slice(base.length).replace(/(^|\/)$/, "$1index.html");
+    if (await intercept?.(name, response)) return;
+    const found = await find(name).catch(() => null);
     if (!found) return response.writeHead(404).end();
     response.writeHead(200, {
       "content-type": found.type,
@@ -72,9 +71,6 @@ export async function serve(root, { port = 0, base = BASE, cache = "no-store" } 
     put(name, body, type = "text/html", headers = {}) {
       extra.set(name, { body, type, headers });
       return url + name;
-    },
-    changed() {
-      for (const listener of listeners) listener.write("data:\n\n");
     },
     close() {
       server.close();

@@ -45,8 +45,14 @@ enum Part {
 
 const FIGURE_SCRIPT: &str = "high-water.js";
 /// What a figure needs. Only a release has the notices.
-const FIGURE: [&str; 4] =
-    [FIGURE_SCRIPT, "highwater_figure.js", "highwater_figure_bg.wasm", "NOTICES.txt"];
+const FIGURE: [&str; 6] = [
+    FIGURE_SCRIPT,
+    "highwater_figure.js",
+    "highwater_figure_bg.wasm",
+    "highwater_figure_zh-Hans.js",
+    "highwater_figure_zh-Hant.js",
+    "NOTICES.txt",
+];
 
 /// The address of a folder, with a slash at its end.
 fn base(text: &str) -> Result<String, String> {

@@ -5,6 +5,7 @@
 
 import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
 import { Control, CONTROL_STYLE } from "./control.js";
+import { loadLanguage } from "./languages.js";
 import { adoptPicture, awaitsHydration, beside, blockAround, blockOf, FENCES, figureIn, make, scriptIn } from "./markup.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
 import { fill, labels, playground, prefersStill } from "./surroundings.js";
@@ -161,6 +162,7 @@ class HighWater extends HTMLElement {
     this.#script = script;
     try {
       this.#offer(1);
+      await loadLanguage(this.#language, engine);
       this.#engine = await engine();
       if (!/^\s*[^#\s]/m.test(script)) throw Object.assign(new Error(this.#engine.words(this.#language).empty), { diagnostics: [] });
       const runs = [script, this.#before].map((text) => (text === undefined ? text : new this.#engine.Simulation(text)));
@@ -350,6 +352,14 @@ class HighWater extends HTMLElement {
     return (this.#reports[this.#language] ??= this.#run.report(this.#language));
   }
 
+  /** If the texts of the figure's language are on their way, it is drawn when they are there. */
+  #awaitsLanguage() {
+    return loadLanguage(this.#language, engine)?.then(() => {
+      this.#reports = {};
+      this.#draw();
+    });
+  }
+
   get #options() {
     return { lang: this.#language, partition: this.getAttribute("partition") ?? undefined };
   }
@@ -407,7 +417,7 @@ class HighWater extends HTMLElement {
   /** Draws everything for the current width. */
   #draw() {
     const run = this.#run;
-    if (!run) return;
+    if (!run || this.#awaitsLanguage()) return;
     const [box, stage, chart, height] = [...["#hw", "#stage", "#chart"].map((part) => this.#part(part)), this.getBoundingClientRect().height];
     const isSmall = !this.#panes && this.#hasTimeline && this.#choose() !== undefined;
     box.hidden = false;
@@ -460,7 +470,7 @@ class HighWater extends HTMLElement {
   /** Updates what changes with time. */
   #move() {
     const run = this.#run;
-    if (!run || !this.#css) return;
+    if (!run || !this.#css || this.#awaitsLanguage()) return;
     const time = this.#time;
     const words = this.#engine.words(this.#language);
     const said = `${(time / 1e6).toFixed(1)} s`;

@@ -8,7 +8,10 @@ const LABELS = {
 };
 
 /** @param {string} [tag] */
-export const labels = (tag = "") => LABELS[!/^zh/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "hant" : "hans"];
+export const languageOf = (tag = "") => (!/^zh/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "hant" : "hans");
+
+/** @param {string} [tag] */
+export const labels = (tag) => LABELS[languageOf(tag)];
 
 export const prefersStill = () => matchMedia("(prefers-reduced-motion)").matches;
 

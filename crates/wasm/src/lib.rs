@@ -18,6 +18,7 @@ mod calls;
 #[cfg(feature = "tools")]
 mod editor;
 mod figure;
+mod languages;
 #[cfg(feature = "tools")]
 mod lesson;
 #[cfg(feature = "schema")]
@@ -31,6 +32,8 @@ mod searching;
 mod setup;
 mod simulation;
 
+#[doc(hidden)]
+pub use languages::load_languages;
 pub use simulation::Simulation;
 #[cfg(feature = "tools")]
 pub use {
@@ -59,15 +62,6 @@ const TYPES: &str = include_str!("types.ts");
 
 #[wasm_bindgen(typescript_custom_section)]
 const ERROR: &str = include_str!("error.ts");
-
-/// The package has every language, also where it shares its crates with the page, which has none.
-#[doc(hidden)]
-#[wasm_bindgen(start, private)]
-pub fn load_languages() {
-    for ((lang, _), file) in Lang::ALL.into_iter().zip(highwater_words::FILES) {
-        highwater_words::load(lang, file);
-    }
-}
 
 /// Types that programs import, but that no struct has.
 #[wasm_bindgen(typescript_custom_section)]

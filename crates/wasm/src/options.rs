@@ -43,7 +43,7 @@ pub fn partition(run: &Run, name: Option<&str>) -> Result<Option<PartitionId>, R
 
 /// The language of a BCP 47 tag; English if it is none that is known.
 pub fn language(tag: Option<&str>) -> Lang {
-    tag.and_then(Lang::from_tag).unwrap_or_default()
+    crate::languages::available(tag.and_then(Lang::from_tag).unwrap_or_default())
 }
 
 /// Options of `why`. Without any, it explains everything.

@@ -57,6 +57,14 @@ pub const FILES: [&str; 3] = [
     include_str!(concat!(env!("OUT_DIR"), "/zh-Hant.txt")),
 ];
 
+/// The same without the texts that only the readers and the command line tool show.
+#[doc(hidden)]
+pub const PAGE_FILES: [&str; 3] = [
+    include_str!(concat!(env!("OUT_DIR"), "/page-en.txt")),
+    include_str!(concat!(env!("OUT_DIR"), "/page-zh-Hans.txt")),
+    include_str!(concat!(env!("OUT_DIR"), "/page-zh-Hant.txt")),
+];
+
 /// Whether the program contains the texts, instead of loading them.
 const IS_EMBEDDED: bool = cfg!(any(feature = "all-languages", not(feature = "files")));
 
