@@ -7,6 +7,15 @@ permissions:
   contents: read
 
 jobs:
+  extended:
+    name: 10,000 schedules, the long browser tests and the recorder
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo xtask test extended
+
   published:
     name: The fully optimised page, in Chromium and Firefox
     runs-on: ubuntu-latest

@@ -21,7 +21,7 @@ jobs:
       fail-fast: false
       matrix:
         # The parts of .ci/run; then the site with every link, and sample sites of other documentation tools.
-        part: [lints, native, wasm, e2e, long, recorder, site, tools]
+        part: [lints, native, wasm, e2e, site, tools]
     steps:
       - uses: actions/checkout@v5
       - uses: Swatinem/rust-cache@v2

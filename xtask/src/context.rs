@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::{env, fs};
 
 /// The checkout, the place for tools, and the versions they must have.
+#[derive(Clone)]
 pub struct Context {
     /// Root of the checkout.
     pub root: PathBuf,
@@ -14,6 +15,9 @@ pub struct Context {
     pub wasm_bindgen: String,
     /// Whether packages of the system may be installed, with the rights of root.
     pub system: bool,
+    /// Whether native crates are compiled whole. That makes a first build quicker, and a build after
+    /// an edit slower.
+    pub whole_crates: bool,
 }
 
 impl Context {
@@ -28,7 +32,8 @@ impl Context {
         let wasm_bindgen =
             locked(&lock, "wasm-bindgen").context("no wasm-bindgen in Cargo.lock")?;
         let on_ci = env::var("CI").is_ok_and(|value| !["", "0", "false"].contains(&value.as_str()));
-        Ok(Context { root, cache: cache_folder()?, wasm_bindgen, system: system || on_ci })
+        let (cache, system) = (cache_folder()?, system || on_ci);
+        Ok(Context { root, cache, wasm_bindgen, system, whole_crates: false })
     }
 }
 

@@ -56,7 +56,12 @@ const SLOW_TESTS: &[&str] = &[
     "truth::found::",
 ];
 
-/// The test that runs by itself, with more schedules.
+/// The tests of `highwater test`. They mostly wait, so more of them run at a time than there are
+/// cores on a small machine.
+const WAITING_TESTS: [&str; 2] = ["services::", "releases::service::"];
+const WAITING_AT_ONCE: &str = "4";
+
+/// The test that `extended` runs again, with more schedules.
 const SCHEDULES_TEST: &str = "guarantees::guarantees_hold";
 
 /// Runs the README's tests, or one part; `filter` chooses tests by name. False if a test failed.
@@ -71,6 +76,10 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         Some(Part::Tools) => on_request::other_tools(context, filter),
         Some(Part::Machines) => on_request::several_machines(context),
         Some(Part::Compose) => on_request::with_compose(context),
+        None | Some(Part::Ci | Part::Extended | Part::All) => {
+            let context = Context { whole_crates: true, ..context.clone() };
+            run_steps(&context, parts::steps(part), filter)
+        }
         _ => run_steps(context, parts::steps(part), filter),
     }
 }
@@ -115,9 +124,7 @@ impl Runner<'_> {
                 cargo.env("HIGHWATER_CASES_PERCENT", "10");
                 native_tests(context, &mut cargo, filter, SLOW_TESTS, tally)
             }
-            Step::NativeTests => {
-                native_tests(context, &mut cargo, filter, &[SCHEDULES_TEST], tally)
-            }
+            Step::NativeTests => native_tests(context, &mut cargo, filter, &[], tally),
             Step::ManySchedules => {
                 cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
                 tally.tests("random schedules", cargo.arg(SCHEDULES_TEST))
@@ -156,7 +163,7 @@ fn native_tests(
     context: &Context,
     cargo: &mut Command,
     filter: Option<&str>,
-    skipped: &[&str],
+    skipped: &[&'static str],
     tally: &mut Tally,
 ) -> Result<()> {
     if !tally.command("native build", native_cargo(context).args(["test", "--no-run"]))? {
@@ -164,11 +171,18 @@ fn native_tests(
         return Ok(());
     }
     cargo.args(["test", "--no-fail-fast"]);
-    match filter {
-        Some(filter) => cargo.args(["--tests", filter]),
-        None => cargo.arg("--").args(skipped.iter().flat_map(|name| ["--skip", name])),
-    };
-    tally.tests("native tests", cargo)
+    if let Some(filter) = filter {
+        return tally.tests("native tests", cargo.args(["--tests", filter]));
+    }
+    let skip = |names: &[&'static str]| Vec::from_iter(names.iter().flat_map(|it| ["--skip", it]));
+    tally.tests("native tests", cargo.arg("--").args(skip(skipped)).args(skip(&WAITING_TESTS)))?;
+    if cfg!(unix) {
+        let mut cargo = native_cargo(context);
+        cargo.args(["test", "--no-fail-fast", "--test", "cli", "--", "--test-threads"]);
+        cargo.arg(WAITING_AT_ONCE).args(WAITING_TESTS).args(skip(skipped));
+        tally.tests("tests of services", &mut cargo)?;
+    }
+    Ok(())
 }
 
 /// Cargo for the default members. Naming a package or a target would change the features of the
@@ -176,6 +190,10 @@ fn native_tests(
 fn native_cargo(context: &Context) -> Command {
     let mut cargo = Command::new("cargo");
     cargo.current_dir(&context.root);
+    // Not for the whole process: the page's profile inherits from this one, and `serve` has built it.
+    if context.whole_crates {
+        cargo.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1");
+    }
     // The same random cases each time, so that a change is judged by what it changes. New ones
     // come with plain `cargo test`, another seed, or `cargo xtask soak`.
     if std::env::var_os("PROPTEST_RNG_SEED").is_none() {

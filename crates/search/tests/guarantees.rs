@@ -1,5 +1,5 @@
 //! Kafka's guarantees (`docs/protocol/guarantees.md`) over many random schedules. `SCHEDULES=N`
-//! runs more, as `cargo xtask test native` does; `cargo xtask soak` runs millions.
+//! runs more, as `cargo xtask test extended` does; `cargo xtask soak` runs millions.
 
 use highwater_protocol::config::Features;
 use highwater_search::{Harm, Report, Search, Space, Weather};

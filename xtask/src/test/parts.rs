@@ -7,7 +7,11 @@ use crate::setup::Need;
 pub enum Part {
     /// Formatting, and the native tests but the slowest, with a tenth of the random cases
     Quick,
-    /// `lints`, `native`, `wasm`, `e2e`, `long` and `recorder`; CI runs these
+    /// `lints`, `native`, `wasm` and `e2e`; `.ci/run` runs these
+    Ci,
+    /// 10,000 random schedules, `long` and `recorder`; they run each night
+    Extended,
+    /// `ci` and `extended`
     All,
     /// Formatting, Clippy, ESLint, `tsc` and `api`
     Lints,
@@ -49,9 +53,8 @@ pub enum Part {
     Clients,
 }
 
-/// What `all` consists of. On GitHub, each is a job.
-const ALL: [Part; 6] =
-    [Part::Lints, Part::Native, Part::Wasm, Part::E2e, Part::Long, Part::Recorder];
+/// What `ci` consists of. On GitHub, each is a job.
+const CI: [Part; 4] = [Part::Lints, Part::Native, Part::Wasm, Part::E2e];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Step {
@@ -62,7 +65,6 @@ pub(super) enum Step {
     PublicItems,
     /// With a tenth of the random cases, and without the slow tests.
     QuickTests,
-    /// Without the test of `ManySchedules`.
     NativeTests,
     ManySchedules,
     /// KafkaJS against `highwater cluster`.
@@ -113,17 +115,11 @@ pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
     let Some(part) = part else { return vec![Format, QuickTests, OneClient, Journeys] };
     match part {
         Part::Quick => vec![Format, QuickTests],
-        Part::All => {
-            let mut all = Vec::new();
-            for step in ALL.into_iter().flat_map(|part| steps(Some(part))) {
-                if !all.contains(&step) {
-                    all.push(step);
-                }
-            }
-            all
-        }
+        Part::Ci => joined(&CI),
+        Part::Extended => [vec![ManySchedules], joined(&[Part::Long, Part::Recorder])].concat(),
+        Part::All => joined(&[Part::Ci, Part::Extended]),
         Part::Lints => vec![Format, Clippy, BrowserLints, PublicItems],
-        Part::Native => vec![NativeTests, ManySchedules, OneClient],
+        Part::Native => vec![NativeTests, OneClient],
         Part::Wasm => vec![Package, WasmTests],
         Part::E2e => vec![Page(Build::Quick), Sizes, EndToEnd(&[])],
         Part::Long => vec![Page(Build::Quick), EndToEnd(&["--long"])],
@@ -142,17 +138,40 @@ pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
     }
 }
 
+/// The steps of several parts, each once.
+fn joined(parts: &[Part]) -> Vec<Step> {
+    let mut all = Vec::new();
+    for step in parts.iter().flat_map(|part| steps(Some(*part))) {
+        if !all.contains(&step) {
+            all.push(step);
+        }
+    }
+    all
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn github_runs_every_part_of_all() {
+    fn github_runs_every_part_of_ci() {
         let workflow = include_str!("../../../.github/workflows/test.yml");
         let (_, rest) = workflow.split_once("part: [").expect("a matrix of parts");
         let jobs: Vec<&str> = rest.split(']').next().unwrap_or_default().split(", ").collect();
-        for part in ALL {
+        for part in CI {
             assert!(jobs.contains(&format!("{part:?}").to_lowercase().as_str()), "{part:?}");
+        }
+    }
+
+    #[test]
+    fn the_long_steps_run_each_night_and_not_in_ci() {
+        let nightly = include_str!("../../../.github/workflows/nightly.yml");
+        assert!(nightly.contains("- run: cargo xtask test extended\n"));
+        assert!(include_str!("../../../.ci/run").contains("cargo xtask test ci "));
+        let [ci, extended, all] = [Part::Ci, Part::Extended, Part::All].map(|it| steps(Some(it)));
+        for step in [Step::ManySchedules, Step::EndToEnd(&["--long"]), Step::Recorder] {
+            let found = [&ci, &extended, &all].map(|steps| steps.contains(&step));
+            assert_eq!(found, [false, true, true], "{step:?}");
         }
     }
 
