@@ -4,7 +4,7 @@
 //   cargo xtask bench page        node e2e/bench.mjs [DIST] [RUNS]
 import { readdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
-import { brotliCompressSync } from "node:zlib";
+import { brotliCompressSync, gzipSync } from "node:zlib";
 import { launch } from "./browser.mjs";
 import { clicks, dragValue, playWhole } from "./bench-picture.mjs";
 import { by, tab, ui, use } from "./controls.mjs";
@@ -16,11 +16,13 @@ const TYPES = { ".html": "text/html", ".js": "text/javascript", ".wasm": "applic
 
 const site = await serve(dist);
 const sizes = new Map();
-for (const name of readdirSync(dist)) {
-  const body = brotliCompressSync(readFileSync(join(dist, name)));
-  const type = TYPES[extname(name)] ?? "text/plain";
-  sizes.set(name, body.length);
-  site.put(name, body, type, { "content-encoding": "br" });
+function compress(encoding) {
+  for (const name of readdirSync(dist)) {
+    const body = { br: brotliCompressSync, gzip: gzipSync }[encoding](readFileSync(join(dist, name)));
+    const type = TYPES[extname(name)] ?? "text/plain";
+    sizes.set(name, body.length);
+    site.put(name, body, type, { "content-encoding": encoding });
+  }
 }
 
 /** Has the page note its long tasks, and when it has taken the place of the first picture. */
@@ -275,13 +277,18 @@ const whole = (partitions) => async (browser) =>
   figures(`playing ${partitions} partitions`, await playWhole(await deskPage(browser, "no-preference"), site.url, partitions, follow));
 
 const browser = await launch();
-for (const measure of [article, crashEarly, start, inChinese, linkEarly, byLink, scrub, zoom, click, dragged, play, whole(10), whole(2000), uplot]) {
+async function print(measure, prefix = "") {
   const all = [];
   for (let i = 0; i < Number(runs); i += 1) all.push(await measure(browser));
   for (const name of Object.keys(all[0])) {
     const values = all.map((one) => one[name]).sort((a, b) => a - b);
-    console.log(`${name}: ${Number(values[values.length >> 1].toFixed(1))}`);
+    console.log(`${prefix}${name}: ${Number(values[values.length >> 1].toFixed(1))}`);
   }
 }
+for (const encoding of ["br", "gzip"]) {
+  compress(encoding);
+  for (const measure of [article, crashEarly, start, inChinese, linkEarly, byLink]) await print(measure, `${encoding}, `);
+}
+for (const measure of [scrub, zoom, click, dragged, play, whole(10), whole(2000), uplot]) await print(measure);
 await browser.close();
 site.close();
