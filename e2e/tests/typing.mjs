@@ -32,6 +32,23 @@ test("an unfinished line moves nothing, however long the reader pauses", async (
   assert.equal(await page.locator(ui.unfinished).count(), 0);
 });
 
+test("after a typo, the verdict fades, and offers nothing that was meant for another run", async ({ page, url }) => {
+  await open(page, url);
+  await use(page, ui.crashLeader).click();
+  await page.waitForSelector(ui.cure);
+  await (await editor(page)).press("Control+Home");
+  await page.locator(".cm-line", { hasText: "acks=1" }).evaluate((line) => {
+    const value = line.querySelector(".tok-value");
+    getSelection().collapse(value, value.childNodes.length);
+  });
+  await page.keyboard.press("Backspace");
+  await page.keyboard.type("alll");
+  assert.match(await script(page), /acks=alll/);
+  await page.waitForSelector(ui.unfinished);
+  await page.waitForFunction(() => getComputedStyle(document.querySelector(".verdict .sentence")).opacity < 1);
+  assert.equal(await page.locator(`${by("verdict")}[data-tone="good"] ${ui.cure}`).count(), 0);
+});
+
 for (const [way, leave] of Object.entries({
   "a new line": (page) => page.keyboard.press("Enter"),
   "another line": (page) => page.keyboard.press("Control+Home"),

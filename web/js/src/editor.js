@@ -47,7 +47,7 @@ function hover(ask) {
       return { dom };
     };
     return { pos: found.from, end: found.to, create };
-  });
+  }, { hideOnChange: true });
 }
 
 // The line whose action came last before the instant on the stage.

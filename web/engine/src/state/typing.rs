@@ -4,7 +4,8 @@
 use super::State;
 use super::faults::line_of;
 use crate::AttrValue;
-use crate::engine::Script;
+use crate::engine::{Done, Script};
+use crate::shared::Shared;
 use crate::view::{Next, Problem};
 
 #[derive(Clone, PartialEq)]
@@ -12,8 +13,8 @@ pub struct Typing {
     /// The problems from before the first key: each one's code, and the text of its line.
     known: Vec<(AttrValue, String)>,
     had_errors: bool,
-    /// What the page offered when the script last ran.
-    next: Next,
+    /// What the verdict offered when the script last ran, and for which run.
+    offered: Option<(Next, Shared<Done>)>,
 }
 
 fn identity(problem: &Problem, script: &Script) -> (AttrValue, String) {
@@ -29,7 +30,7 @@ impl State {
             Typing {
                 known: problems.iter().map(|problem| identity(problem, &script)).collect(),
                 had_errors: script.problem_count(true) > 0,
-                next: Next::Nothing,
+                offered: None,
             }
         });
         // A text that hasn't been read yet is marked when it is.
@@ -64,15 +65,18 @@ impl State {
     /// Notes the verdict's button, before a key can leave the script unfinished.
     pub(super) fn keep_next_step(&mut self) {
         if self.typing.is_some() && self.script.runs() {
-            let next = self.next_step();
-            if let Some(typing) = self.typing.as_mut().filter(|_| next != Next::Wait) {
-                typing.next = next;
+            let next = Some(self.next_step()).filter(|next| *next != Next::Wait);
+            if let Some(typing) = &mut self.typing {
+                typing.offered = next.zip(self.done.clone());
             }
         }
     }
 
     pub(super) fn kept_next_step(&self) -> Next {
         let typing = self.typing.as_ref().filter(|_| self.is_half_typed());
-        typing.map_or(Next::Nothing, |typing| typing.next.clone())
+        match typing.and_then(|typing| typing.offered.as_ref()) {
+            Some((next, run)) if self.done.as_ref() == Some(run) => next.clone(),
+            _ => Next::Nothing,
+        }
     }
 }
