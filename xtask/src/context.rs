@@ -15,8 +15,8 @@ pub struct Context {
     pub wasm_bindgen: String,
     /// Whether packages of the system may be installed, with the rights of root.
     pub system: bool,
-    /// Whether native crates are compiled whole. That makes a first build quicker, and a build after
-    /// an edit slower.
+    /// Whether native crates are compiled whole. That makes a first build quicker, and a build
+    /// after an edit slower.
     pub whole_crates: bool,
 }
 

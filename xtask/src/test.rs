@@ -190,7 +190,7 @@ fn native_tests(
 fn native_cargo(context: &Context) -> Command {
     let mut cargo = Command::new("cargo");
     cargo.current_dir(&context.root);
-    // Not for the whole process: the page's profile inherits from this one, and `serve` has built it.
+    // Only here: the page's profile inherits from this one, and `serve` has built the page.
     if context.whole_crates {
         cargo.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_CODEGEN_UNITS", "1");
     }
