@@ -60,7 +60,7 @@ for (const [way, leave] of Object.entries({
     await page.waitForSelector(ui.unfinished);
     await leave(page);
     await page.waitForSelector(by("stale"));
-    await page.locator(".cm-content .problems .error", { hasText: "a node is missing" }).waitFor();
+    await page.locator(`${by("problems")} li`, { hasText: "a node is missing" }).waitFor();
     assert.match(await script(page), /at 5s crash /);
     const borders = await page.locator(".stale").evaluateAll((all) => all.map((it) => getComputedStyle(it).borderStyle));
     assert.ok(borders.length >= PANELS.length && !borders.join().includes("dashed"), `${borders}`);
