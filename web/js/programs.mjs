@@ -54,8 +54,7 @@ async function cargo(name, args) {
   const told = await step(name, (advance) => {
     const child = spawn("cargo", ["build", ...args, ...format], { env, stdio: ["ignore", "pipe", "pipe"] });
     let rest = "";
-    child.stderr.setEncoding("utf8").on("data", (part) => {
-      /** @type {string[]} */
+    child.stderr.setEncoding("utf8").on("data", (/** @type {string} */ part) => {
       const lines = (rest + part).split(/(?<=[\r\n])/);
       rest = /[\r\n]$/.test(part) ? "" : (lines.pop() ?? "");
       for (const line of lines) {

@@ -9,6 +9,7 @@ const REPEAT_MS = 10_000;
  * @template T
  * @param {string} name
  * @param {(advance: (done: number, total: number, now: string) => void) => Promise<T>} work
+ * @returns {Promise<T>}
  */
 export async function step(name, work) {
   const start = performance.now();
