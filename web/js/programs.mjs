@@ -51,6 +51,7 @@ const ROUTINE = /^\s*(Compiling|Finished|Blocking .* package cache)\b/;
 async function cargo(name, args) {
   const env = { ...process.env, CARGO_TERM_PROGRESS_WHEN: "always", CARGO_TERM_PROGRESS_WIDTH: "140" };
   const format = ["--message-format", "json-render-diagnostics", ...(process.stderr.isTTY ? ["--color", "always"] : [])];
+  /** @type {string} */
   const told = await step(name, (advance) => {
     const child = spawn("cargo", ["build", ...args, ...format], { env, stdio: ["ignore", "pipe", "pipe"] });
     let rest = "";
