@@ -145,12 +145,8 @@ fn start(
         terminal::complain(&(if opened { x.at(url) } else { x.by_hand(url) } + "\n"));
     }
     if options.command.is_empty() {
-        // A closed pipe is usually a success, but a strict run must have tested something.
-        let printed = writeln!(out, "{}\n{url}", runner.servers()).and_then(|()| out.flush());
-        printed.map_err(|error| match options.strict {
-            true => Failure::from(format!("can't print the addresses: {error}")),
-            false => Failure::from(error),
-        })?;
+        writeln!(out, "{}\n{url}", runner.servers())?;
+        out.flush()?;
     }
     if options.until_stdin_closes {
         let stopper = runner.stopper();

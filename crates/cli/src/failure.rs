@@ -18,8 +18,6 @@ pub enum Failure {
         /// What therefore was not done, as a sentence without full stop.
         message: String,
     },
-    /// Whoever reads our output has stopped.
-    OutputClosed,
     /// Standard error already says what went wrong.
     Reported,
 }
@@ -32,7 +30,7 @@ impl Failure {
     pub fn message(&self) -> &str {
         match self {
             Failure::Told { message, .. } | Failure::Script { message, .. } => message,
-            Failure::OutputClosed | Failure::Reported => "",
+            Failure::Reported => "",
         }
     }
 
@@ -50,17 +48,14 @@ impl Failure {
                 format!("{error}: {message}\n  {}: {help}\n", paint.bold("help"))
             }
             Failure::Script { rendered, message } => format!("{rendered}\n{error}: {message}\n"),
-            Failure::OutputClosed | Failure::Reported => String::new(),
+            Failure::Reported => String::new(),
         }
     }
 }
 
 impl From<io::Error> for Failure {
     fn from(error: io::Error) -> Failure {
-        match error.kind() {
-            io::ErrorKind::BrokenPipe => Failure::OutputClosed,
-            _ => format!("can't write the output: {error}").into(),
-        }
+        format!("can't write the output: {error}").into()
     }
 }
 

@@ -4,6 +4,7 @@
 //! keeps its mode, owner and links.
 
 use crate::failure::Failure;
+use crate::terminal::UntilClosed;
 use highwater_scenario::Lang;
 use highwater_scenario::text::{FILE_MAX, Text, TextError};
 use std::fs::{self, File, Metadata, OpenOptions};
@@ -88,7 +89,9 @@ pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), 
         Err(error) if error.kind() == ErrorKind::NotFound => create(path, text.as_bytes()),
         Err(error) => Err(error.into()),
         // A pipe or a device such as /dev/stdout has no contents to lose.
-        Ok(metadata) if !metadata.is_file() => Ok(fs::write(path, text)?),
+        Ok(metadata) if !metadata.is_file() => {
+            Ok(UntilClosed(File::create(path)?).write_all(text.as_bytes())?)
+        }
         Ok(_) => {
             // A picture can be larger than any file that is read as input.
             let old = fs::read(path)?;
@@ -113,8 +116,8 @@ pub fn output_in_parts(
     if path.is_file() || !path.exists() {
         output(path, "", is_ours)?;
     }
-    let mut file = OpenOptions::new().append(true).open(path)?;
-    Ok(parts(&mut file).inspect_err(|_| drop(file.set_len(0)))?)
+    let file = OpenOptions::new().append(true).open(path)?;
+    Ok(parts(&mut UntilClosed(&file)).inspect_err(|_| drop(file.set_len(0)))?)
 }
 
 /// Writes `new` if the file still holds `old`, which is `None` for a file that doesn't exist.

@@ -88,8 +88,6 @@ fn main() -> ExitCode {
     let status = match answer.and_then(|good| flushed.map(|()| good)) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::FAILURE,
-        // Who reads has seen enough, as `head` has.
-        Err(Failure::OutputClosed) => ExitCode::SUCCESS,
         Err(failure) => {
             failure.report();
             ExitCode::from(2)
@@ -110,7 +108,6 @@ fn for_each<T>(files: &[T], lang: Lang, mut one: impl FnMut(&T) -> Answer) -> An
     for (done, file) in (1..).zip(files) {
         match one(file) {
             Ok(good) => all = all.map(|all| all && good),
-            Err(Failure::OutputClosed) => return Err(Failure::OutputClosed),
             Err(failure) => {
                 failure.report();
                 all = Err(Failure::Reported);

@@ -17,7 +17,7 @@ pub fn stdout() -> Output {
     let is_terminal = io::stdout().is_terminal();
     let stream: Box<dyn Write> = match is_terminal {
         true => Box::new(LineWriter::new(AboveProgress(AutoStream::always(io::stdout())))),
-        false => Box::new(BufWriter::new(io::stdout())),
+        false => Box::new(BufWriter::new(UntilClosed(io::stdout()))),
     };
     Output { stream, paint: Paint::of_stdout(), is_terminal }
 }
@@ -67,6 +67,24 @@ fn safe(text: &str, paint: Paint) -> String {
     out
 }
 
+/// Discards what is written once the reader has gone, as `head` does. So the command goes on, and
+/// ends with its own status.
+pub struct UntilClosed<W>(pub W);
+
+impl<W: Write> Write for UntilClosed<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.write(bytes).or_else(|error| unless_closed(error).map(|()| bytes.len()))
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.0.flush().or_else(unless_closed)
+    }
+}
+
+fn unless_closed(error: io::Error) -> io::Result<()> {
+    if error.kind() == io::ErrorKind::BrokenPipe { Ok(()) } else { Err(error) }
+}
+
 /// Hides the progress bar while it writes.
 struct AboveProgress<W>(W);
 
@@ -92,7 +110,22 @@ pub fn quoted(path: &str) -> String {
 /// Any text as one argument.
 pub fn word(text: &str) -> String {
     match cfg!(windows) {
-        true => format!("\"{text}\""),
+        true => windows_word(text),
         false => shlex::try_quote(text).map_or_else(|_| text.to_owned(), Into::into),
     }
+}
+
+/// `cmd` and PowerShell both read two quotes as one. Backslashes escape only before a quote.
+fn windows_word(text: &str) -> String {
+    let parts = text.split('"').map(|part| {
+        let backslashes = &part[part.trim_end_matches('\\').len()..];
+        format!("\"{part}{backslashes}\"")
+    });
+    parts.collect()
+}
+
+#[test]
+fn a_word_for_windows_keeps_its_quotes_and_its_last_backslash() {
+    assert_eq!(windows_word(r#"psql -c "table t""#), r#""psql -c ""table t""""#);
+    assert_eq!(windows_word(r"C:\my files\"), r#""C:\my files\\""#);
 }

@@ -1,6 +1,6 @@
 //! What the tool shows on a terminal, and what it leaves out in a pipe.
 
-use crate::folder::{Folder, fenced};
+use crate::folder::{FAILING, Folder, SCRIPT, fenced};
 
 const ESCAPE: &str = "\x1b]0;title\x07\u{9b}2J";
 
@@ -31,6 +31,36 @@ fn no_text_controls_the_terminal() {
         assert_eq!(all.find(|c: char| c.is_control() && c != '\n'), None, "{call:?}: {all:?}");
     }
     assert!(folder.call(&["fmt", "a.hw"], 0).stdout.contains(ESCAPE), "a pipe gets the script");
+}
+
+#[test]
+fn a_closed_output_changes_no_status() {
+    let folder = Folder::with("fails.hw", FAILING);
+    folder.put("passes.hw", SCRIPT);
+    folder.put("wrong.hw", "topik orders\n");
+    folder.put("long.hw", format!("{}expect records lost = 1\n", script()));
+    folder.put("server.properties", "node.id=1\nprocess.roles=broker,controller\n");
+    for (call, status) in [
+        ("run fails.hw", 1),
+        ("run fails.hw --json", 1),
+        ("run long.hw --all-facts", 1),
+        ("run passes.hw fails.hw", 1),
+        ("run passes.hw", 0),
+        ("run passes.hw missing.hw", 2),
+        ("check wrong.hw", 1),
+        ("search long.hw --schedules 1", 1),
+        ("drill server.properties", 1),
+        ("completions bash", 0),
+        ("--help", 0),
+    ] {
+        let words = Vec::from_iter(call.split(' '));
+        folder.call(&words, status);
+        let (reader, writer) = std::io::pipe().expect("there is a pipe");
+        drop(reader);
+        let mut command = folder.command(&words);
+        command.stderr(writer.try_clone().expect("it is a pipe")).stdout(writer);
+        assert_eq!(command.status().expect("the tool starts").code(), Some(status), "{call}");
+    }
 }
 
 #[cfg(unix)]

@@ -273,12 +273,12 @@ fn no_earlier_pass_stays_and_no_input_is_overwritten() {
 }
 
 #[test]
-fn a_strict_run_whose_addresses_nobody_reads_does_not_pass() {
+fn a_run_whose_addresses_nobody_reads_does_not_pass() {
     let folder = Folder::with("empty", "");
-    for (flag, status) in [("--lang=en", 0), ("--strict", 2)] {
+    for (flag, status) in [("--lang=en", 1), ("--strict", 2)] {
         let (reader, writer) = std::io::pipe().expect("there is a pipe");
         drop(reader);
-        let ended = folder.command(&["cluster", "--time-limit=1m", flag]).stdout(writer).output();
+        let ended = folder.command(&["cluster", "--time-limit=1s", flag]).stdout(writer).output();
         assert_eq!(ended.expect("the tool starts").status.code(), Some(status));
     }
 }
