@@ -157,7 +157,7 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
 }
 
 fn read(options: &Arguments, lang: Lang) -> Result<Test, Failure> {
-    let input::Input { script, ports, caveats, .. } = match &options.files[..] {
+    let input::Input { script, own_lines, ports, caveats, .. } = match &options.files[..] {
         [] => input::compile(Source::new("<test>", String::new(), lang))?,
         files => input::read(files, options.setup.as_deref(), lang)?,
     };
@@ -170,7 +170,7 @@ fn read(options: &Arguments, lang: Lang) -> Result<Test, Failure> {
             "give each topic one sample",
         ));
     }
-    let scripts = Scripts::new(&script, options.input.clone());
+    let scripts = Scripts::new(&script, own_lines, options.input.clone())?;
     if scripts.has_faults() && (!options.only.is_empty() || options.print.is_some()) {
         let message = format!("the faults of {} replace the scenarios", script.source.name);
         return Err(Failure::new(message, "leave out --only and --print, or the file's faults"));
@@ -215,7 +215,7 @@ fn read(options: &Arguments, lang: Lang) -> Result<Test, Failure> {
     })
 }
 
-/// A closed pipe must not end the test, or change its exit status.
+/// An output that can't be written must not end the test.
 fn print(lines: &[String], out: &mut Output) {
     let (answer, others) = lines.split_first().expect("there is an answer");
     let others: String = others.iter().map(|line| format!("  {line}\n")).collect();

@@ -7,6 +7,7 @@ pub use program::{Life, Program};
 use crate::circumstances::{Circumstances, Exit};
 use crate::gate::{Gate, Parcel};
 use crate::memory::Gauge;
+use crate::presence::Presence;
 use crate::script::Script;
 use crate::sockets::{Peer, PeerId, Port};
 use crate::spool::{Packed, Spool};
@@ -74,6 +75,12 @@ pub enum Refusal {
     NoEffect(String),
 }
 
+#[derive(Clone, Copy)]
+pub enum Shortage {
+    Sockets,
+    Files,
+}
+
 /// What a replay needs to get as far as the run.
 pub struct Stretch {
     /// Only one chunk, so that a page never holds up the brokers. `None` if it can't be read.
@@ -101,6 +108,10 @@ pub struct Driver {
     gate: Gate,
     /// `None` if the user starts the programs.
     pub program: Option<Program>,
+    /// `None` unless the program is under test.
+    pub presence: Option<Presence>,
+    /// Why the tool couldn't take a connection.
+    pub shortage: Option<Shortage>,
     /// How many of the history's actions were looked at.
     acted: usize,
     spool: Spool,
@@ -133,6 +144,8 @@ impl Driver {
             cluster,
             gate: Gate::default(),
             program: None,
+            presence: None,
+            shortage: None,
             acted: 0,
             spool: Spool::default(),
             gauge: Gauge::new(),
@@ -313,6 +326,7 @@ impl Driver {
                     self.peers.insert(socket, peer);
                 }
                 None => {
+                    self.shortage = Some(Shortage::Sockets);
                     let reason = self.texts().too_many_connections(&SOCKETS_MAX.to_string());
                     self.tell_closed(peer.id, &reason);
                 }
@@ -320,12 +334,16 @@ impl Driver {
             Event::Frame(id, frame, turn) => {
                 self.circumstances.has_produced |=
                     request_kind(&frame) == Some(RequestKind::Produce);
+                self.note_request(id, &frame);
                 self.arrive(id, Parcel::Request(frame, turn));
                 if self.run().is_connected() {
                     self.start_clock();
                 }
             }
-            Event::Closed(id, reason) => self.arrive(id, Parcel::End(self.words(reason))),
+            Event::Closed(id, reason) => {
+                self.presence.iter_mut().for_each(|presence| presence.closed(id));
+                self.arrive(id, Parcel::End(self.words(reason)));
+            }
             Event::Lines(lines, lang, answer) => {
                 let was_changing = self.run().is_changing_topics();
                 match self.carry_out(&lines, lang) {
@@ -341,11 +359,11 @@ impl Driver {
                 drop(answer.send(self.stretch(known)));
             }
             Event::Interrupted => self.printer.tell(self.texts().waits_for_program),
-            Event::OutOfFiles => self.tell(self.texts().out_of_files, self.texts().out_of_files),
-            Event::Down => {
-                let program = self.program.as_ref().filter(|_| self.is_down_for_good());
-                program.inspect(|program| program.stopper.stop());
+            Event::OutOfFiles => {
+                self.shortage = Some(Shortage::Files);
+                self.tell(self.texts().out_of_files, self.texts().out_of_files);
             }
+            Event::Down => self.note_down(),
             Event::Exited(exit) => {
                 if let Some(program) = &mut self.program {
                     program.life = Life::Down;
@@ -392,13 +410,18 @@ impl Driver {
     }
 
     fn close(&mut self, socket: Socket, reason: Option<String>) {
-        self.cluster.close(socket);
-        self.gate.close(socket);
-        let Some(peer) = self.peers.remove(&socket) else { return };
-        self.sockets.remove(&peer.id);
-        if let Some(reason) = reason {
+        if let Some((peer, reason)) = self.detach(socket).zip(reason) {
             self.tell_closed(peer.id, &reason);
         }
+    }
+
+    /// Closes a connection for the brokers. The program notices when the peer is dropped.
+    fn detach(&mut self, socket: Socket) -> Option<Peer> {
+        self.cluster.close(socket);
+        self.gate.close(socket);
+        let peer = self.peers.remove(&socket)?;
+        self.sockets.remove(&peer.id);
+        Some(peer)
     }
 
     fn tell(&mut self, subject: &str, sentence: &str) {

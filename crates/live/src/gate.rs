@@ -5,7 +5,7 @@ use bytes::Bytes;
 use highwater_sim::journal::Socket;
 use highwater_sim::schedule::Traffic;
 use highwater_wire::{Served, request_kind};
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use tokio::sync::OwnedSemaphorePermit;
 
 pub enum Parcel {
@@ -35,6 +35,8 @@ struct Rule {
 pub struct Gate {
     queue: VecDeque<(Socket, Parcel)>,
     rules: Vec<Rule>,
+    /// Connections to which no rule applies.
+    pub spared: BTreeSet<Socket>,
 }
 
 impl Parcel {
@@ -65,6 +67,7 @@ impl Gate {
     /// Drops all that waits on a connection.
     pub fn close(&mut self, socket: Socket) {
         self.queue.retain(|(own, _)| *own != socket);
+        self.spared.remove(&socket);
     }
 
     pub fn hold(&mut self, traffic: Traffic, line: u32) {
@@ -96,7 +99,8 @@ impl Gate {
     pub fn next(&mut self) -> Option<Passage> {
         let mut blocked = Vec::new();
         for (index, (socket, parcel)) in self.queue.iter().enumerate() {
-            let (way, traffic) = ((*socket, parcel.is_response()), parcel.traffic());
+            let way = (*socket, parcel.is_response());
+            let traffic = parcel.traffic().filter(|_| !self.spared.contains(socket));
             if blocked.contains(&way) {
                 continue;
             }

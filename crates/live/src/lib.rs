@@ -16,6 +16,7 @@ pub mod local;
 mod memory;
 mod notices;
 mod page;
+mod presence;
 pub mod replay;
 mod result;
 mod runner;

@@ -8,6 +8,7 @@ use crate::child::{Child, Keeping, Orders, Stopper};
 use crate::control::{self, Server};
 use crate::driver::{Conductor, Driver, Event, Events, Life, Program};
 use crate::page::Page;
+use crate::presence::{Others, Presence};
 use crate::sockets::{self, Broker};
 use crate::{Error, Options, Outcome, Script, journal, local};
 use std::io::{self, Write};
@@ -70,9 +71,11 @@ impl Runner {
     pub(crate) fn conduct(
         mut self,
         program: Command,
+        others: Others,
         conductor: Conductor,
     ) -> Result<Ended, Error> {
         self.driver.keep_sightings();
+        self.driver.presence = Some(Presence::new(others));
         self.driver.start_clock();
         self.keep(program, Keeping::Tested(self.url.clone()))?;
         self.serve(Some(conductor))

@@ -67,6 +67,8 @@ impl Test {
 pub trait Keeper: Sync {
     /// A new file, to which the program can append.
     fn create(&self, run: &str, file: &str) -> Result<(File, PathBuf), Error>;
+    /// Where that file is going to be.
+    fn path(&self, run: &str, file: &str) -> PathBuf;
     /// The command that runs only this scenario, or the same faults if it has no name.
     fn again(&self, scenario: Option<&str>) -> String;
 }

@@ -2,8 +2,11 @@
 
 use crate::Cluster;
 use crate::batch::{self, DECOMPRESSED_MAX, Record};
+use crate::frame::Frame;
+use bytes::Bytes;
 use highwater_protocol::transaction::Decision;
 use highwater_protocol::{ErrorCode, Offset, PartitionId, RecordBatch, Time};
+use kafka_protocol::messages::{ApiKey, ProduceRequest};
 use std::ops::Range;
 
 /// A record in a leader's log.
@@ -30,7 +33,7 @@ pub enum Sighting {
     /// A fetch without an error. It may have no records.
     Fetched { partition: PartitionId, offsets: Range<Offset> },
     /// For the batch that begins with the record of this number.
-    Written { batch: u64, error: ErrorCode },
+    Written { partition: PartitionId, batch: u64, error: ErrorCode },
 }
 
 impl Cluster {
@@ -41,6 +44,18 @@ impl Cluster {
 
     pub fn sightings(&self) -> &[(Time, Sighting)] {
         self.state.sightings.as_deref().unwrap_or_default()
+    }
+
+    /// The topics that a request writes to.
+    pub fn topics_written_by(&self, frame: &Bytes) -> Vec<String> {
+        let frame = Frame::new(frame.clone()).ok().filter(|it| it.key == ApiKey::Produce);
+        let request = frame.and_then(|mut frame| frame.decode::<ProduceRequest>().ok());
+        let topics = request.into_iter().flat_map(|(_, request)| request.topic_data);
+        let names = topics.map(|it| match self.state.topics.with_uuid(it.topic_id) {
+            Some(topic) => topic.name.to_string(),
+            None => it.name.to_string(),
+        });
+        names.collect()
     }
 
     /// Shows `visit` the records of a partition. `None` if it has no leader.
@@ -96,7 +111,7 @@ impl Cluster {
 
     /// The numbers of the program's batches that have such a record, also of those in no log.
     pub fn batches_with(&self, is_wanted: impl Fn(Record) -> bool) -> Vec<u64> {
-        let has = |(_, bytes): &(u64, &bytes::Bytes)| {
+        let has = |(_, bytes): &(u64, &Bytes)| {
             let mut has = false;
             let _ = batch::records(bytes, &mut { DECOMPRESSED_MAX }, |_, it| has |= is_wanted(it));
             has

@@ -6938,7 +6938,34 @@ service-fed-again = A healthy run afterwards got the same ids, so your database 
 service-set-aside = Ids that went to { $topic }, and don't count as lost: { $count }.
 # $count, $all
 service-filtered = { $count } of { $all } ids gave no result even without a fault. Such ids aren't judged.
-service-no-expectations = The file's `expect` lines weren't checked. `highwater cluster` checks them.
+service-survived = The program still talked to the brokers after it was killed, stopped or paused, so the fault didn't happen. Run the service itself, without a container or a daemon in between, and end any copy that is left.
+service-leaks = The tool refused connections, because { $count } were open. Let the program close the clients that it no longer uses.
+service-out-of-ids = A run can follow { $count } ids, and this one needed more. Use a lower rate, smaller bursts or a shorter `run`.
+service-taken-for-input = Ids reach { $topics } while the program is stopped, so records there don't count as its results.
+service-only-others = Ids reached only { $topics }, and they do that without the program. Check that it reads its input and that no other copy runs, or add `--results`.
+service-more-others = In a second run, ids also reached { $topics } while the program was stopped. Let `--send` write to the same topics each time, and stop other programs that use these ports.
+service-results-without = `--results` printed ids that were fed while the program was stopped. Let it print only what the program has stored, and end any other copy of the program.
+service-no-later-result = No input after the fault gave a result as on a healthy cluster. Look at the program's log, or raise `--wait`.
+service-no-later-commit = The program committed before the fault, but then none of its new input for { $length }. Look at its log. If it commits that seldom, raise `--wait`.
+# $length, $count, $all, $ids
+service-stalled-commits = For { $length }, the program fetched records again and committed no new input. { $count } of { $all } ids stay uncommitted ({ $ids }).
+service-step-last-commit = A committed offset changes for the last time.
+service-step-refetched = The program is still fetching records that it has had before.
+service-step-run-ends = The run ends.
+service-cause-slow-batches = a batch takes longer than `max.poll.interval.ms`, so its commit fails. Take fewer records at a time.
+service-leave-out = leave it out
+service-no-expect = `test` can't check `expect`, since it decides itself when things happen
+service-no-expect-help = leave the line out, or run the script with `highwater cluster`
+service-no-ask = `test` asks no questions, so it can't run `ask`
+service-second-sample = { $topic } has a sample already, and `test` feeds each topic from one
+service-second-sample-help = keep one; a producer without `sample` writes plain records, which aren't judged
+service-feed-setting = `test` can't feed ids with `{ $key }`
+service-feed-rate = `test` can't feed this input at { $rate }
+service-feed-rate-help = give all producers with a `sample` the same rate, of 1/s or more
+service-feed-disturbed = `test` needs this producer to run all the time, since it feeds the program
+service-feed-disturbed-help = for a gap in the input, set its `rate` to `off`
+service-burst-alone = this file has no fault, so the scenarios decide when the input is fed
+service-burst-alone-help = leave the line out, or add a fault such as `at 10s hold fetch for 1s`
 service-evicted-early = Members were removed from their groups at once. Kafka waits for their sessions to end, usually 45 s.
 # $count, $all, $names
 service-it-lost = Your service lost records in { $count } of { $all } scenarios: { $names }.

@@ -22,6 +22,8 @@ const HEALTHY: &str = "brokers 1..3\ncluster default.replication.factor=3 min.in
 
 pub struct Input {
     pub script: Script,
+    /// How many of its lines the user wrote. The setup's follow.
+    pub own_lines: u32,
     /// The name of the setup, if there is one.
     pub setup: Option<String>,
     /// Where the setup has its brokers.
@@ -94,8 +96,9 @@ fn of_script(Source { name, text, lang, .. }: Source, plan: Plan) -> Input {
         .flat_map(|(_, settings)| settings)
         .any(|(key, value)| key == "delete.topic.enable" && value == "false");
     caveats.extend(forbids_deletion.then(|| x.deletes_topics.to_owned()));
+    let own_lines = text.lines().count() as u32;
     let script = Script { source: highwater_live::Source::new(&name, text, lang), plan };
-    Input { script, setup: None, ports: BTreeMap::new(), caveats }
+    Input { script, own_lines, setup: None, ports: BTreeMap::new(), caveats }
 }
 
 /// The script comes first in the text, so that its lines keep their numbers in every message.
@@ -119,5 +122,6 @@ fn of_setup(mut chosen: Chosen, script: Option<Source>, lang: Lang) -> Result<In
     chosen.caveats.extend(chosen.is_reduced(&plan).then(|| texts(lang).cluster.reduced.to_owned()));
     let (ports, plain) = (chosen.ports(lang), of_script(own, plan));
     let caveats = [plain.caveats, chosen.caveats].concat();
-    Ok(Input { script: plain.script, setup: Some(chosen.name), ports, caveats })
+    let own_lines = first_line - 1;
+    Ok(Input { script: plain.script, own_lines, setup: Some(chosen.name), ports, caveats })
 }

@@ -54,6 +54,10 @@ impl Keeper for Folder {
         Ok((files::create_to_append(&path).map_err(refusal)?, shown(&path)))
     }
 
+    fn path(&self, run: &str, file: &str) -> PathBuf {
+        shown(&self.own.path().join(run).join(file))
+    }
+
     fn again(&self, scenario: Option<&str>) -> String {
         let words = env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned());
         again(words.collect(), scenario)
@@ -72,12 +76,13 @@ fn again(words: Vec<String>, scenario: Option<&str>) -> String {
     }
     kept.extend(scenario.into_iter().flat_map(|name| ["--only", name]).map(str::to_owned));
     let quoted = |word: String| {
-        let is_plain = |c: char| c.is_alphanumeric() || "-_./:=,".contains(c);
-        let word = secrets::mask_in_file(&word).into_owned();
-        match word.split_once('=').filter(|_| word.starts_with('-')) {
-            _ if word.chars().all(is_plain) && !word.is_empty() => word,
-            Some((flag, value)) => format!("{flag}={}", terminal::word(value)),
-            None => terminal::word(&word),
+        let word = secrets::mask_in_file(&word);
+        // zsh expands a word that begins with `=`, and PowerShell splits one at its commas.
+        let is_plain =
+            |c: char| c.is_alphanumeric() || "-_./:=".contains(c) || c == ',' && !cfg!(windows);
+        match word.chars().all(is_plain) && !word.is_empty() && !word.starts_with('=') {
+            true => word.into_owned(),
+            false => terminal::word(&word),
         }
     };
     Vec::from_iter(kept.into_iter().chain(["--".to_owned()]).chain(words).map(quoted)).join(" ")
@@ -93,4 +98,23 @@ fn the_command_that_repeats_a_finding_keeps_all_but_the_choice_and_the_files() {
     let expected = "highwater test --results \"psql postgres://me:***@db -c 'table t'\" \
         --only evicted -- ./app --only x";
     assert_eq!(again(words, Some("evicted")), expected);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_shell_gives_each_word_of_that_command_back() {
+    let words = [
+        "--app.topics[0]=orders",
+        "-x y;echo z=1",
+        "--$(echo a)=`echo b`",
+        "=ls",
+        "",
+        "it's \"a\" \\ !b\n~ {c,d} *",
+    ];
+    let call = ["test", "--"].into_iter().chain(words).map(str::to_owned).collect();
+    let line = again(call, None);
+    assert!(line.contains(" '--app.topics[0]=orders' ") && line.contains(" '=ls' "), "{line}");
+    let script = format!("highwater() {{ shift 2; printf '%s|' \"$@\"; }}; {line}");
+    let output = std::process::Command::new("sh").args(["-c", &script]).output().expect("it runs");
+    assert_eq!(String::from_utf8_lossy(&output.stdout), words.join("|") + "|");
 }

@@ -1,6 +1,7 @@
 //! `highwater test`, with this test program as the service. `e2e/clients` has real clients and the
 //! whole catalogue.
 
+mod evidence;
 pub mod program;
 
 use crate::cluster::client::eventually;
@@ -28,12 +29,17 @@ fn prepare(faults: &str, flags: &[&str], behaviour: &str) -> (Folder, Command) {
     let folder = Folder::with("a.hw", format!("{CLUSTER}{faults}"));
     folder.put("order.json", format!(r#"{{"id": "{{id}}", "card": "{SECRET}"}}"#));
     let mut command = folder.command(&["test", "a.hw", "--report", "a.json", "--out", "out"]);
-    command.args(flags).arg("--").args(program::command()).env(program::BEHAVIOUR, behaviour);
+    let dashes = (!flags.contains(&"--")).then_some("--");
+    command.args(flags).args(dashes).args(program::command()).env(program::BEHAVIOUR, behaviour);
     (folder, command)
 }
 
 fn test(faults: &str, flags: &[&str], behaviour: &str) -> Tested {
-    let (folder, mut command) = prepare(faults, flags, behaviour);
+    let (folder, command) = prepare(faults, flags, behaviour);
+    finish(folder, command)
+}
+
+fn finish(folder: Folder, mut command: Command) -> Tested {
     let output = command.output().expect("the tool runs");
     let printed = String::from_utf8_lossy(&[output.stderr, output.stdout].concat()).into_owned();
     let report = serde_json::from_str(&folder.text("a.json")).expect("it is JSON");

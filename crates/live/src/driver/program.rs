@@ -4,10 +4,13 @@ use super::Driver;
 use crate::child::{Orders, Stopper};
 use crate::circumstances::Exit;
 use crate::gate::{Parcel, Passage};
+use crate::presence::Presence;
+use crate::sockets::{Peer, PeerId};
+use bytes::Bytes;
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::Action;
 use highwater_sim::schedule::ProgramAction;
-use highwater_wire::Output;
+use highwater_wire::{Output, request_kind};
 use std::time::SystemTime;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -105,7 +108,7 @@ impl Driver {
                 self.circumstances.idle_lines.extend(idle);
             }
             ProgramAction::Evict => self.cluster.evict(),
-            ProgramAction::Disconnect => return self.disconnect(),
+            ProgramAction::Disconnect => return !self.detach_all().is_empty(),
             _ => return self.signal(action),
         }
         true
@@ -121,17 +124,54 @@ impl Driver {
             _ => return false,
         };
         let _ = program.orders.send(action);
-        if action == Crash {
-            self.disconnect();
+        let (life, peers) = (program.life, (action == Crash).then(|| self.detach_all()));
+        if let Some(presence) = &mut self.presence {
+            peers.into_iter().flatten().for_each(|peer| presence.leave_open(peer));
+            presence.expect_silence(life == Paused);
         }
         true
     }
 
-    /// Closes every connection, and drops what is held. Returns whether there was one.
-    fn disconnect(&mut self) -> bool {
-        let sockets = Vec::from_iter(self.peers.keys().copied());
-        sockets.iter().for_each(|socket| self.close(*socket, None));
-        !sockets.is_empty()
+    /// Takes the program's connections from the brokers, and drops what is held.
+    fn detach_all(&mut self) -> Vec<Peer> {
+        let sockets = self.peers.keys().filter(|socket| !self.gate.spared.contains(socket));
+        let sockets = Vec::from_iter(sockets.copied());
+        sockets.into_iter().filter_map(|socket| self.detach(socket)).collect()
+    }
+
+    pub(super) fn note_request(&mut self, id: PeerId, frame: &Bytes) {
+        let (Some(presence), Some(socket)) = (&mut self.presence, self.sockets.get(&id)) else {
+            return;
+        };
+        let kind = request_kind(frame);
+        if presence.note(id, kind, &self.cluster.topics_written_by(frame)) {
+            self.gate.spared.insert(*socket);
+        } else if kind.is_some() {
+            self.gate.spared.remove(socket);
+        }
+    }
+
+    /// The program's processes have ended because the script says so.
+    pub(super) fn note_down(&mut self) {
+        let Some(program) = &self.program else { return };
+        if self.is_down_for_good() {
+            program.stopper.stop();
+        }
+        if let Some(presence) = &mut self.presence {
+            presence.expect_closing();
+            presence.expect_silence(program.life != Life::Running);
+        }
+    }
+
+    pub fn is_closing(&self) -> bool {
+        self.presence.as_ref().is_some_and(Presence::is_closing)
+    }
+
+    /// Forgets the requests that were heard so far.
+    pub fn listen_anew(&mut self) {
+        if let Some(presence) = &mut self.presence {
+            presence.heard = (!self.peers.is_empty()).then(Vec::new);
+        }
     }
 
     /// The broker of the oldest request or response that is held.

@@ -84,7 +84,8 @@ impl Stage {
         names.extend(names.is_empty().then_some("output"));
         let outputs = names.iter().map(|name| ((*name).to_owned(), brokers.len().min(3))).collect();
         let (leader, replica) = (brokers[0], brokers[brokers.len() - 1]);
-        let (program, feeds, backlog) = (scripts.program.clone(), scripts.feeds.clone(), None);
+        let feeds = scripts.feeds.iter().map(|feed| feed.name.clone()).collect();
+        let (program, backlog) = (scripts.program.clone(), None);
         Stage { program, brokers, leader, writes: true, outputs, replica, feeds, backlog }
     }
 
@@ -167,12 +168,13 @@ impl Scenario {
         }
     }
 
-    /// A killed member would block its group until its session ends, so it is evicted.
+    /// A killed member would block its group until its session ends, so it is evicted. The program
+    /// stays down until a survivor would have connected again.
     pub fn faults(self, stage: &Stage) -> Faults {
         let Stage { program, brokers, leader, writes, outputs, replica, feeds, backlog } = stage;
         let (app, all) = (format!("program {program}"), listed(brokers.iter().copied()));
         let kill = |at: u64, when: &str| {
-            vec![(at, format!("{when}crash {app} for 1s")), (at, format!("{when}evict {app}"))]
+            vec![(at, format!("{when}crash {app} for 4s")), (at, format!("{when}evict {app}"))]
         };
         let at = u64::from(*writes);
         let mut lines = match self {

@@ -3,7 +3,9 @@
 //! No step has a fixed deadline. Each ends when the program has done its part, or when it has made
 //! no progress for long.
 
+mod absence;
 mod job;
+mod proof;
 mod service;
 
 pub use service::BURST;
@@ -15,6 +17,7 @@ use super::scripts::Faults;
 use super::survey::{Profile, Survey, is_available};
 use crate::circumstances::Exit;
 use crate::driver::{Driver, Life, Refusal};
+use crate::presence::{Others, Presence};
 use highwater_protocol::{Micros, Time};
 use highwater_wire::Ids;
 use std::sync::Arc;
@@ -49,8 +52,14 @@ enum Step {
     Faulting,
     /// Until the program is past input that came after that.
     Recovering,
+    /// Until it has given a usual result for such input, and has committed.
+    Proving,
     /// Until its results stop growing.
     Draining,
+    /// Until the program of a healthy run has ended.
+    Stopping,
+    /// Until it is known what input reaches without the program.
+    Absent,
     Over,
 }
 
@@ -70,6 +79,9 @@ pub enum Halt {
     /// Work waited for so long.
     Stalled(Micros),
     NeverEnded,
+    /// The brokers heard from the program while it was down or paused.
+    Survived,
+    OutOfIds,
     /// The scenario can't be carried out here.
     WrongLine(String),
 }
@@ -93,6 +105,14 @@ pub struct Record {
     pub awaited: Option<Micros>,
     /// Earlier ids were fed before the program could read them.
     pub first_judged: u32,
+    /// Ids from this number on were fed after the faults.
+    pub first_later: u32,
+    /// Ids from this number on were fed after the program was stopped.
+    pub first_absent: Option<u32>,
+    /// Whether the running program committed past an id before any fault.
+    pub has_committed: bool,
+    /// How long a commit was awaited in vain after the faults.
+    pub uncommitted: Option<Micros>,
     /// What `--results` printed before any input, and before the program was stopped.
     pub first_reading: Option<Arc<Reading>>,
     pub last_reading: Option<Arc<Reading>>,
@@ -102,6 +122,7 @@ pub struct Course<'a> {
     test: &'a Test,
     purpose: Purpose<'a>,
     ids: Ids,
+    others: &'a Others,
     commands: &'a Commands,
     interrupted: &'a AtomicBool,
     step: Step,
@@ -114,8 +135,10 @@ pub struct Course<'a> {
     survey: Survey,
     surveyed: Time,
     next_survey: Time,
-    /// How many ids were fed when the cluster had healed.
-    mark: u32,
+    /// How many ids were fed when the proof began.
+    backlog: u32,
+    /// How many readings had ended when the wait without the program did.
+    readings: u64,
     is_feeding: bool,
     /// How many of the program's exits were seen, and when it is started again.
     exits: usize,
@@ -127,6 +150,7 @@ impl<'a> Course<'a> {
     pub fn new(
         test: &'a Test,
         (purpose, ids): (Purpose<'a>, Ids),
+        others: &'a Others,
         commands: &'a Commands,
         interrupted: &'a AtomicBool,
     ) -> Course<'a> {
@@ -135,6 +159,7 @@ impl<'a> Course<'a> {
             test,
             purpose,
             ids,
+            others,
             commands,
             interrupted,
             step: Step::Starting,
@@ -145,7 +170,8 @@ impl<'a> Course<'a> {
             survey,
             surveyed: Time::ZERO,
             next_survey,
-            mark: 0,
+            backlog: 0,
+            readings: 0,
             is_feeding: false,
             exits: 0,
             restart: None,
@@ -162,8 +188,12 @@ impl<'a> Course<'a> {
         let is_counted = self.step == Step::Faulting || is_available(driver.run());
         self.idle = self.idle + if is_counted { passed } else { Micros::ZERO };
         let faulty = self.record.faults.as_ref().map_or(Time::ZERO, |(at, own)| *at + own.length());
+        let faulty = faulty.max(self.test.scripts.earliest_end);
+        let has_survivor = driver.presence.as_ref().is_some_and(Presence::has_survivor);
         let result = if self.interrupted.load(Ordering::Relaxed) {
             Err(Halt::Interrupted)
+        } else if has_survivor && matches!(self.purpose, Purpose::Scenario(..)) {
+            Err(Halt::Survived)
         } else if now
             > faulty + self.test.wait * WAITS_MAX + self.startup() * 2 + Micros::from_secs(120)
         {
@@ -184,7 +214,8 @@ impl<'a> Course<'a> {
         if step == Step::Over {
             self.stop_feeding(driver);
             self.record.is_over = true;
-            self.record.last_reading = self.commands.board().reading.clone();
+            let reading = self.commands.board().reading.clone();
+            self.record.last_reading = self.record.last_reading.take().or(reading);
             driver.program.iter().for_each(|program| program.stopper.stop());
         }
     }
@@ -285,7 +316,8 @@ impl<'a> Course<'a> {
         } else if self.idle > self.patience().max(if waits { Micros::ZERO } else { RECOVERY_MAX }) {
             return Err(if waits { Halt::NoRequest } else { Halt::Unavailable });
         }
-        Ok(self.record.healed.is_some())
+        let is_due = run.now() >= self.test.scripts.earliest_end && !driver.is_closing();
+        Ok(self.record.healed.is_some() && is_due)
     }
 
     /// Whether a fault has reached the cluster or the program.

@@ -1,16 +1,19 @@
 //! What a run shows: harms, and reasons why it can't tell. A doubt about the evidence voids a harm.
 
 use super::Test;
+use super::commands::FIRST_PROBE;
 use super::course::Halt;
-use super::summary::quoted;
+use super::summary::{quoted, whole_seconds};
 use super::survey::{Counts, Profile, Survey, Trace, lane};
 use super::trial::Trial;
 use crate::circumstances::Exit;
+use crate::driver::Shortage;
 use crate::{notices, verdict};
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
 use highwater_protocol::Micros;
 use highwater_report::service::FindingKind;
 use highwater_sim::ledger::Fate;
+use highwater_wire::SOCKETS_MAX;
 use highwater_words::{Texts, texts};
 use std::collections::BTreeSet;
 
@@ -39,6 +42,11 @@ pub fn flaw(test: &Test, trial: &Trial) -> Option<String> {
     if let Some(limit) = around.limit {
         return Some(t.cluster.limit(&now, &notices::limit(limit, t.cluster)));
     }
+    match driver.shortage {
+        Some(Shortage::Sockets) => return Some(x.leaks(&count(SOCKETS_MAX as u64))),
+        Some(Shortage::Files) => return Some(t.cluster.out_of_files.to_owned()),
+        None => {}
+    }
     let unconnected = (!driver.run().is_connected()).then(|| {
         around.notices.first().cloned().unwrap_or_else(|| t.cluster.nothing_connected.to_owned())
     });
@@ -51,6 +59,8 @@ pub fn flaw(test: &Test, trial: &Trial) -> Option<String> {
         }
         Some(Halt::NeverRead) => unconnected.unwrap_or_else(|| never_read(test, trial, t)),
         Some(Halt::NoResult) => unconnected.unwrap_or_else(|| no_result(test, trial, t)),
+        Some(Halt::Survived) => x.survived.to_owned(),
+        Some(Halt::OutOfIds) => x.out_of_ids(&count(u64::from(FIRST_PROBE))),
         Some(Halt::NoRequest) => x.no_request.to_owned(),
         Some(Halt::Unavailable) => x.unavailable.to_owned(),
         Some(Halt::Unreadable(error)) => x.results_failed(error),
@@ -109,17 +119,34 @@ fn no_result(test: &Test, trial: &Trial, t: &Texts) -> String {
         (Some(error), _) => x.results_failed(error),
         (None, Some(_)) if test.is_job() => x.no_lines.to_owned(),
         (None, Some(_)) => x.no_id_printed(&trial.ids.name(0)),
+        _ if !trial.other_topics.is_empty() => x.only_others(&listed(&trial.other_topics, t)),
         _ if trial.ended.outcome.report.acknowledged == 0 => x.wrote_nothing.to_owned(),
         _ => x.no_id_written(&trial.ids.name(0)),
     }
 }
 
-/// The same for a run without faults.
+pub fn listed(topics: &BTreeSet<String>, t: &Texts) -> String {
+    Vec::from_iter(topics.iter().map(String::as_str)).join(t.verdict.list)
+}
+
+/// Says so if ids reached a result while the program was stopped. After a first run, topics that
+/// got them are taken for input.
+fn foreign_results(trial: &Trial, t: &Texts) -> Option<String> {
+    if trial.absent.iter().any(|trace| trace.results.contains_key("")) {
+        return Some(t.service.results_without.to_owned());
+    }
+    let new = &trial.others().topics - &trial.other_topics;
+    let is_surprise = !new.is_empty() && !trial.other_topics.is_empty();
+    is_surprise.then(|| t.service.more_others(&listed(&new, t)))
+}
+
+/// The same as [`flaw`], for a run without faults.
 pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
     let (t, due) = (texts(test.lang), trial.survey.due());
     let waiting = due.clone().filter(|(_, it)| it.waits && it.results.is_empty()).count();
     let is_empty = if test.is_job() { trial.items.all == 0 } else { !trial.survey.has_results };
-    flaw(test, trial).or_else(|| match trial.ended.driver.run().is_connected() {
+    let flaw = flaw(test, trial).or_else(|| foreign_results(trial, t));
+    flaw.or_else(|| match trial.ended.driver.run().is_connected() {
         false => Some(t.cluster.nothing_connected.to_owned()),
         true if is_empty => Some(no_result(test, trial, t)),
         true if test.is_job() => old_lines(test, trial),
@@ -170,7 +197,7 @@ pub fn control(test: &Test, trial: &Trial, healthy: &Profile) -> Option<Control>
         }
         None if healthy.each.is_none() => Some(Control::SameIds),
         None if missing.is_empty() => is_stalled.then_some(Control::NewIds),
-        None if is_scattered && trial.ended.outcome.report.lost == 0 => Some(Control::SameIds),
+        None if is_scattered && trial.lost() == 0 => Some(Control::SameIds),
         None => Some(Control::NewIds),
     }
 }
@@ -204,8 +231,7 @@ fn shortfall(trial: &Trial, healthy: &Profile) -> u64 {
 
 /// `control` is there if [`control`] asks for one.
 pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Trial>) -> Judgement {
-    let (t, mut own, report) =
-        (texts(test.lang), Judgement::default(), &trial.ended.outcome.report);
+    let (t, mut own, lost) = (texts(test.lang), Judgement::default(), trial.lost());
     let flaw = match trial.record.halt {
         Some(Halt::NeverRead | Halt::NoResult) => Some(t.service.remembers.to_owned()),
         _ => flaw(test, trial).or_else(|| control_flaw(test, control?, (trial, healthy))),
@@ -215,14 +241,17 @@ pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Tri
         None if test.is_job() => own.of_job(test, trial, healthy, control),
         None => own.of_service(test, trial, healthy, control.filter(|it| it.ids == trial.ids)),
     }
-    if report.lost > 0 && own.harms.iter().all(|harm| harm.kind != FindingKind::Lost) {
-        own.harms.insert(0, Harm { kind: FindingKind::Lost, count: report.lost, ids: Vec::new() });
+    if lost > 0 && own.harms.iter().all(|harm| harm.kind != FindingKind::Lost) {
+        own.harms.insert(0, Harm { kind: FindingKind::Lost, count: lost, ids: Vec::new() });
     }
     let was_fed_again = control.is_some_and(|it| it.ids == trial.ids) && test.results.is_some();
     own.notes
         .extend((was_fed_again && !own.harms.is_empty()).then(|| t.service.fed_again.to_owned()));
     if own.doubts.is_empty() {
-        own.doubts = open_questions(trial, t);
+        own.doubts = open_questions(test, trial);
+    }
+    if own.doubts.is_empty() && own.harms.is_empty() && !test.is_job() {
+        own.doubts.extend(lack_of_progress(trial, healthy, t));
     }
     let exits = trial.ended.driver.program.iter().flat_map(|program| &program.exits);
     let failures = Vec::from_iter(
@@ -235,13 +264,25 @@ pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Tri
     own
 }
 
-/// Faults that didn't happen, and records whose fate isn't decided.
-fn open_questions(trial: &Trial, t: &Texts) -> Vec<String> {
-    let (driver, report) = (&trial.ended.driver, &trial.ended.outcome.report);
+/// Why a service that has lost nothing can't be said to work again.
+fn lack_of_progress(trial: &Trial, healthy: &Profile, t: &Texts) -> Option<String> {
+    let (survey, first) = (&trial.survey, trial.record.first_later);
+    if !healthy.works_from(survey, first) {
+        return Some(t.service.no_later_result.to_owned());
+    }
+    let length = trial.record.uncommitted.filter(|_| !survey.has_commit_from(first))?;
+    Some(t.service.no_later_commit(&whole_seconds(length)))
+}
+
+/// Lines that didn't happen, and records whose fate isn't decided.
+fn open_questions(test: &Test, trial: &Trial) -> Vec<String> {
+    let (t, driver, report) = (texts(test.lang), &trial.ended.driver, &trial.ended.outcome.report);
     let (script, x) = (driver.script(), t.cluster);
     let faults = trial.record.faults.iter().flat_map(|(_, faults)| &faults.0);
-    let is_fault =
-        |line: &u32| faults.clone().any(|(_, text)| script.line(*line).ends_with(text.as_str()));
+    let is_wanted = |line: &u32| {
+        *line <= test.scripts.cluster_lines()
+            || faults.clone().any(|(_, text)| script.line(*line).ends_with(text.as_str()))
+    };
     let idle = verdict::without_effect(&report.actions, script, driver.circumstances());
     // A program that has exited under the fault can't be killed or disconnected any more.
     let has_exited = driver.program.iter().any(|program| !program.exits.is_empty());
@@ -249,7 +290,7 @@ fn open_questions(trial: &Trial, t: &Texts) -> Vec<String> {
         has_exited
             && ["crash program ", "disconnect "].iter().any(|it| script.line(*line).contains(it))
     };
-    let idle = idle.into_iter().map(|(line, _)| line).filter(|it| is_fault(it) && !is_moot(it));
+    let idle = idle.into_iter().map(|(line, _)| line).filter(|it| is_wanted(it) && !is_moot(it));
     let mut doubts = Vec::from_iter(idle.map(|line| t.service.no_effect(script.line(line))));
     let exposed = verdict::with_fate(report, Fate::Exposed);
     doubts.extend(
@@ -318,7 +359,8 @@ impl Judgement {
         self.note_missing(trial, &missing, t);
         let most = healthy.each.clone().or(control.map(most_results)).unwrap_or_default();
         let has_more = |(_, trace): &(u32, &Trace)| {
-            most.iter().any(|(place, count)| trace.results.get(place) > Some(count))
+            !trace.was_sent_again
+                && most.iter().any(|(place, count)| trace.results.get(place) > Some(count))
         };
         let repeated = Vec::from_iter(
             survey.ids.iter().map(|(it, trace)| (*it, trace)).filter(has_more).map(|it| it.0),
@@ -345,7 +387,11 @@ impl Judgement {
         let numbers = |wanted: bool| {
             Vec::from_iter(missing.iter().filter(|it| waits(it) == wanted).map(|it| it.0))
         };
-        let (mut lost, waiting) = (numbers(false), numbers(true));
+        let (mut lost, mut waiting) = (numbers(false), numbers(true));
+        if is_stalled && trial.record.uncommitted.is_some() {
+            let open = trial.survey.due().filter(|(_, trace)| !trace.is_committed);
+            waiting = open.map(|(number, _)| number).collect();
+        }
         lost.retain(|number| *number >= trial.record.first_judged);
         self.add(FindingKind::Lost, lost.len() as u64, lost);
         let refused =

@@ -1,12 +1,14 @@
 //! The scripts of a test's runs: the user's cluster, the producers of the input, and the faults.
 
+mod feeds;
+
 use super::catalogue::{self, Scenario, Stage};
 use crate::{Error, Script, Source};
+use feeds::{Feed, Feeds, refusal};
 use highwater_protocol::{Micros, Time};
-use highwater_scenario::ast::{Action, Line, NodeRef, Setting, Statement};
+use highwater_scenario::ast::{Line, Setting, Statement};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{compile_live, parse};
-use highwater_sim::schedule::Values;
 use highwater_words::{Lang, texts};
 
 /// Kafka's own timers stay: shorter ones hide bugs.
@@ -14,7 +16,6 @@ const CLUSTER: &str = "brokers 1..3\n\
     cluster default.replication.factor=3 min.insync.replicas=2 num.partitions=3\n";
 /// When the faults of a printed scenario begin.
 const PRINTED_START: Time = Time(10_000_000);
-pub(super) const RATE: &str = "3/s";
 
 /// A topic that is fed.
 #[derive(Clone, Debug)]
@@ -32,11 +33,14 @@ pub struct Scripts {
     /// All but the input's producers and the faults.
     cluster: String,
     pub inputs: Vec<Input>,
-    /// The name of each input's producer.
-    pub(super) feeds: Vec<String>,
+    /// Each input's producer.
+    pub(super) feeds: Vec<Feed>,
+    /// At which they write.
+    pub(super) rate: String,
     /// The user's own faults, with the time of the first.
     pub(super) faults: Option<(Time, Faults)>,
-    pub has_expectations: bool,
+    /// The file's `run` line: no scenario ends sooner.
+    pub(super) earliest_end: Time,
     pub(super) program: String,
 }
 
@@ -67,39 +71,36 @@ impl Faults {
 }
 
 impl Scripts {
-    /// A producer of the `file` with a `sample` is an input too, unless one is given for its topic.
-    pub fn new(file: &Script, mut inputs: Vec<Input>) -> Scripts {
+    /// Each of the first `own_lines` lines of the `file` is run or refused. The others come from
+    /// the user's setup.
+    pub fn new(file: &Script, own_lines: u32, given: Vec<Input>) -> Result<Scripts, Error> {
         let (schedule, parsed) = (&file.plan.schedule, parse(&file.source.text).0);
-        let values = schedule.program().into_iter().flat_map(|program| &program.values);
-        let mut replaced = Vec::new();
-        for (spec, values) in schedule.producers.iter().zip(values) {
-            let Values::Sample(sample) = values else { continue };
-            let topic = schedule.topics[usize::from(spec.topic)].name.clone();
-            if inputs.iter().all(|input| input.topic != topic) {
-                inputs.push(Input { topic, sample: sample.clone() });
+        let (statements, x) =
+            (Vec::from_iter(parsed.statements()), texts(file.source.lang).service);
+        let feeds = Feeds::new(file, &statements, given)?;
+        // A burst is put off with the faults, so that it keeps its distance from them.
+        let bursts = statements.iter().filter_map(|(_, statement)| match statement {
+            Statement::At { time, action, .. } if feeds.is_paced_by(action) => {
+                Some(Time(time.value.micros))
             }
-            replaced.push(spec.name.as_str());
-        }
-        let first = file.first_fault();
-        let names = (1..).map(|n| if n == 1 { "feed".to_owned() } else { format!("feed-{n}") });
-        let is_free = |name: &String| {
-            replaced.contains(&&**name) || schedule.producers.iter().all(|it| it.name != *name)
-        };
-        let feeds = Vec::from_iter(names.filter(is_free).take(inputs.len()));
-        // A burst among the faults is one of them.
-        let is_burst = |statement: &Statement| match (statement, first) {
-            (Statement::At { time, action: Action::Produce { producer, .. }, .. }, Some(first)) => {
-                feeds.contains(&producer.value) && first.0 <= time.value.micros
-            }
-            _ => false,
-        };
-        let statements =
-            parsed.statements().filter(|(_, it)| !is_about(it, &replaced) || is_burst(it));
-        let (mut cluster, mut faults, mut has_expectations) = (String::new(), Vec::new(), false);
+            _ => None,
+        });
+        let first = file.first_fault().map(|first| bursts.fold(first, Time::min));
+        let (mut cluster, mut faults, mut earliest_end) = (String::new(), Vec::new(), Time::ZERO);
         for (line, statement) in statements {
+            let refuse = |reason| Err(refusal(file, line, reason));
             match (statement, first) {
-                (Statement::Expect(_), _) => has_expectations = true,
-                (Statement::Ask(_) | Statement::Run(_), _) => {}
+                (Statement::Expect(_) | Statement::Ask(_) | Statement::Run(_), _)
+                    if line.number > own_lines => {}
+                (Statement::Expect(_), _) => return refuse((x.no_expect, x.no_expect_help)),
+                (Statement::Ask(_), _) => return refuse((x.no_ask, x.leave_out)),
+                (Statement::Run(length), _) => earliest_end = Time(length.value.micros),
+                (Statement::At { action, .. }, _) if feeds.is_disturbed_by(action) => {
+                    return refuse((x.feed_disturbed, x.feed_disturbed_help));
+                }
+                (Statement::At { action, .. }, None) if feeds.is_paced_by(action) => {
+                    return refuse((x.burst_alone, x.burst_alone_help));
+                }
                 (Statement::At { time, action, length }, Some(first))
                     if time.value.micros >= first.0 =>
                 {
@@ -107,9 +108,11 @@ impl Scripts {
                     let text = format!("{action}{}{}", length.unwrap_or_default(), era(line));
                     faults.push((Time(time.value.micros).since(first), text));
                 }
+                _ if feeds.is_declared_by(statement) => {}
                 _ => cluster += &format!("{statement}{}\n", era(line)),
             }
         }
+        let Feeds { inputs, feeds, rate } = feeds;
         if !parsed.statements().any(|(_, statement)| shapes_cluster(statement)) {
             cluster.insert_str(0, CLUSTER);
         }
@@ -123,32 +126,39 @@ impl Scripts {
             cluster += &format!("topic {}\n", input.topic);
         }
         let (faults, program) = (first.map(|at| (at, Faults(faults))), file.program_name().into());
-        Scripts { cluster, inputs, feeds, faults, has_expectations, program }
+        Ok(Scripts { cluster, inputs, feeds, rate, faults, earliest_end, program })
     }
 
     pub fn has_faults(&self) -> bool {
         self.faults.is_some()
     }
 
+    /// How many lines of each run's script stand before the input's producers.
+    pub(super) fn cluster_lines(&self) -> u32 {
+        self.cluster.lines().count() as u32
+    }
+
     /// The cluster and the input's producers, with `more` on each of their lines.
-    pub(super) fn without_faults(&self, more: impl Fn(&Input) -> String) -> String {
-        let feeds = self.inputs.iter().zip(&self.feeds).map(|(input, name)| {
-            let Input { topic, sample } = input;
-            format!("producer {name} topic={topic} sample=\"{sample}\"{}\n", more(input))
+    pub(super) fn without_faults(&self, more: impl Fn(&Input, &[Setting]) -> String) -> String {
+        let feeds = self.inputs.iter().zip(&self.feeds).map(|(input, Feed { name, settings })| {
+            let (Input { topic, sample }, more) = (input, more(input, settings));
+            let own = settings.iter().map(|it| format!(" {}={}", it.key.value, it.value.value));
+            let own = String::from_iter(own);
+            format!("producer {name} topic={topic} sample=\"{sample}\"{own}{more}\n")
         });
         self.cluster.clone() + &feeds.collect::<String>()
     }
 
     /// A scenario as `highwater cluster` runs it too.
     pub(super) fn whole(&self, title: &str, (start, faults): (Time, &Faults)) -> String {
-        let cluster = self.without_faults(|_| format!(" rate={RATE}"));
+        let cluster = self.without_faults(|_, _| format!(" rate={}", self.rate));
         format!("# {title}\n{cluster}{}", faults.from(start))
     }
 
     /// A scenario of the catalogue, without running the program. So the output's name is a guess.
     pub fn print(&self, name: &str, writes: bool, lang: Lang) -> Result<String, Error> {
         let (x, script) =
-            (texts(lang).service, compile(self.without_faults(|_| String::new()), lang)?);
+            (texts(lang).service, compile(self.without_faults(|_, _| String::new()), lang)?);
         let scenario =
             catalogue::find(name).ok_or_else(|| format!("there is no scenario {name}"))?;
         let mut stage = Stage::guessed(&script.plan.schedule, self);
@@ -190,21 +200,4 @@ fn shapes_cluster(statement: &Statement) -> bool {
         Statement::Topic(topic) => Setting::find(&topic.settings, "replicas").is_some(),
         other => matches!(other, Statement::Brokers { .. } | Statement::Cluster(_)),
     }
-}
-
-/// Whether a statement declares one of these producers, or says when it writes.
-fn is_about(statement: &Statement, producers: &[&str]) -> bool {
-    let name = match statement {
-        Statement::Producer(line) => &line.name.value,
-        Statement::At {
-            action: Action::Rate { producer, .. } | Action::Produce { producer, .. },
-            ..
-        } => &producer.value,
-        Statement::At { action: Action::Process { node, .. }, .. } => match &node.value {
-            NodeRef::Producer(name) => name,
-            _ => return false,
-        },
-        _ => return false,
-    };
-    producers.contains(&name.as_str())
 }

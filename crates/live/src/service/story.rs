@@ -4,14 +4,14 @@ use super::Test;
 use super::catalogue::Scenario;
 use super::course::Halt;
 use super::judge::Harm;
-use super::survey::{Profile, Trace, lane};
+use super::summary::whole_seconds;
+use super::survey::{Profile, Trace, lane, refetches};
 use super::trial::Trial;
 use crate::circumstances::Exit;
-use highwater_explain::message::figures::{count, rough_duration};
+use highwater_explain::message::figures::count;
 use highwater_protocol::{ErrorCode, Micros, Offset, PartitionId, Time};
 use highwater_report::program::ProgramRecordsReport;
 use highwater_report::service::{EvidenceReport, FindingKind};
-use highwater_sim::ledger::Fate;
 use highwater_sim::schedule::ProgramAction;
 use highwater_sim::{Action, ActionKind};
 use highwater_wire::{Record, Sighting};
@@ -60,6 +60,7 @@ pub fn tell(
     let cause = match harm.kind {
         FindingKind::Lost => teller.loss(),
         FindingKind::Repeated => teller.repeat(),
+        FindingKind::Stalled if trial.record.uncommitted.is_some() => teller.no_commit(),
         FindingKind::Stalled => teller.stall(scenario),
     };
     let (summary, (partitions, instant)) = (teller.summary(harm), teller.scene(began));
@@ -92,19 +93,22 @@ impl<'a> Teller<'a> {
             (count(trial.survey.due().count() as u64), count(self.healthy.items.all));
         let report = &trial.ended.outcome.report;
         let length = match trial.record.halt {
-            Some(Halt::Stalled(length)) => rough_duration(Micros::from_secs(length.0 / 1_000_000)),
+            Some(Halt::Stalled(length)) => whole_seconds(length),
             _ => String::new(),
         };
         match (harm.kind, self.id) {
             (FindingKind::Lost, Some((_, trace))) => {
                 x.lost_ids(&number, &all, &self.destination(trace), &which)
             }
-            (FindingKind::Lost, None) if harm.count == report.lost => {
+            (FindingKind::Lost, None) if harm.count == trial.lost() => {
                 self.t.cluster.lost(&number, &count(report.acknowledged))
             }
             (FindingKind::Lost, None) => x.lost_records(&number, &items),
             (FindingKind::Repeated, Some(_)) => x.repeated_ids(&number, &all, &which),
             (FindingKind::Repeated, None) => x.repeated_records(&number),
+            (FindingKind::Stalled, Some(_)) if trial.record.uncommitted.is_some() => {
+                x.stalled_commits(&length, &number, &all, &which)
+            }
             (FindingKind::Stalled, Some(_)) => x.stalled_ids(&length, &number, &all, &which),
             (FindingKind::Stalled, None) => x.stalled_sends(&length, &number),
         }
@@ -119,7 +123,9 @@ impl<'a> Teller<'a> {
             return (Vec::from_iter(id), (elected + SHORTLY_AFTER).min(run.now()));
         }
         let read = self.place().map(|(id, _)| id);
-        let written = run.history().program.written.iter().copied().find(|id| Some(*id) != read);
+        let is_output = |id: &PartitionId| !self.trial.other_topics.contains(&lane(run, *id).0);
+        let mut written = run.history().program.written.iter().copied().filter(is_output);
+        let written = written.find(|id| Some(*id) != read);
         let instant = driver.crashes().next().unwrap_or(began + INTO_FAULT);
         (read.into_iter().chain(written).collect(), instant.min(run.now()))
     }
@@ -216,8 +222,9 @@ impl<'a> Teller<'a> {
             })
         });
         let own = cluster.sightings().iter().filter_map(|(time, it)| match it {
-            Sighting::Written { batch, error, .. }
-                if batches.as_ref().is_none_or(|all| all.contains(batch)) =>
+            Sighting::Written { partition, batch, error }
+                if !self.trial.other_topics.contains(&lane(cluster.run(), *partition).0)
+                    && batches.as_ref().is_none_or(|all| all.contains(batch)) =>
             {
                 Some((*time, *error))
             }
@@ -227,7 +234,7 @@ impl<'a> Teller<'a> {
     }
 
     fn lost_records(&self) -> Option<&'a ProgramRecordsReport> {
-        self.trial.ended.outcome.report.records.iter().find(|it| it.fate == Fate::Lost)
+        self.trial.losses().next()
     }
 
     /// Tells of the first end of the program from this time on. Gives whether there is one.
@@ -289,8 +296,7 @@ impl<'a> Teller<'a> {
         };
         self.steps.extend(committed.map(|time| (time, passed.to_owned())));
         if let Some(length) = self.trial.record.awaited.filter(|_| lost.is_none()) {
-            let length = rough_duration(Micros::from_secs(length.0 / 1_000_000));
-            self.steps.push((run.now(), x.step_awaited(&length)));
+            self.steps.push((run.now(), x.step_awaited(&whole_seconds(length))));
         }
         let has_ended = self.ending(since.copied().unwrap_or(Time::ZERO));
         match lost {
@@ -326,6 +332,17 @@ impl<'a> Teller<'a> {
             ));
         }
         if fetches.len() > 1 { x.cause_offsets_apart } else { x.cause_no_idempotence }
+    }
+
+    fn no_commit(&mut self) -> &'static str {
+        let (x, driver) = (self.x, &self.trial.ended.driver);
+        let commits = driver.run().history().program.commits.values();
+        let last = commits.filter_map(|series| series.last_point()).map(|(time, _)| time).max();
+        self.steps.extend(last.map(|time| (time, x.step_last_commit.to_owned())));
+        let again = refetches(driver).last();
+        self.steps.extend(again.map(|time| (time, x.step_refetched.to_owned())));
+        self.steps.push((driver.run().now(), x.step_run_ends.to_owned()));
+        x.cause_slow_batches
     }
 
     fn stall(&mut self, scenario: Scenario) -> &'static str {

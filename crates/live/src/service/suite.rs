@@ -3,18 +3,21 @@
 use super::catalogue::{self, CATALOGUE, Scenario};
 use super::course::{BURST, Halt, Purpose};
 use super::judge::Control;
+use super::story::Story;
 use super::survey::Profile;
 use super::trial::{Bench, Trial, new_ids};
 use super::{Keeper, Test, judge, page, story, summary};
 use crate::Error;
 use crate::child::Signals;
+use crate::presence::Others;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramResult;
-use highwater_report::service::{FindingReport, ScenarioReport, ServiceReport};
+use highwater_report::service::{FindingKind, FindingReport, ScenarioReport, ServiceReport};
 use highwater_scenario::secrets;
 use highwater_sim::Action;
 use highwater_sim::schedule::ProgramAction;
 use highwater_words::texts;
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
 use std::sync::{Arc, mpsc};
 use std::thread;
@@ -32,6 +35,7 @@ pub enum News<'a> {
 }
 
 /// What one run adds to the report.
+#[derive(Clone)]
 pub(super) struct Part {
     pub scenario: ScenarioReport,
     pub findings: Vec<FindingReport>,
@@ -70,17 +74,27 @@ pub fn run(
     mut tell: impl FnMut(News),
 ) -> Result<ServiceReport, Error> {
     let interrupted = watch_signals()?;
-    let mut bench = Bench { test, keeper, interrupted: &interrupted, is_alone: test.jobs == 1 };
+    let (t, is_alone, others) = (texts(test.lang), test.jobs == 1, Others::default());
+    let mut bench = Bench { test, keeper, interrupted: &interrupted, is_alone, others };
     let mut healthy = bench.healthy(HEALTHY, bench.is_alone);
     if !bench.is_alone && !interrupted.load(Relaxed) && !matches!(healthy, Ok((_, Some(_)))) {
-        tell(News::Said(texts(test.lang).service.not_side_by_side));
+        tell(News::Said(t.service.not_side_by_side));
         bench.is_alone = true;
         healthy = bench.healthy("healthy-alone", true);
     }
-    let (first, profile) = healthy?;
+    let (mut first, mut profile) = healthy?;
+    if let Some(Profile { others, .. }) = profile.take_if(|it| !it.others.topics.is_empty()) {
+        // That run took those topics for the program's results.
+        let note = t.service.taken_for_input(&judge::listed(&others.topics, t));
+        tell(News::Said(&note));
+        bench.others = others;
+        (first, profile) = bench.healthy("healthy-again", true)?;
+        first.scenario.notes.extend(profile.is_some().then_some(note));
+    }
     tell(News::Ended(&first.scenario, &[]));
     let mut parts = vec![first];
     if let Some(profile) = profile {
+        bench.others = profile.others.clone();
         let (chosen, others): (Vec<_>, Vec<_>) =
             wanted(test).into_iter().partition(|it| it.applies_to(&profile, test.is_job()));
         tell(News::Planned(chosen.len()));
@@ -136,7 +150,8 @@ impl Bench<'_> {
                     end.max(start).since(start) / u64::from(BURST)
                 }),
             items: trial.items,
-            ..Profile::of(&trial.ended.driver, &trial.survey)
+            commits: trial.record.has_committed,
+            ..Profile::of(&trial.ended.driver, &trial.survey, trial.others())
         });
         let mut part = Part::of(HEALTHY, &trial, Vec::from_iter(flaw));
         part.scenario
@@ -152,39 +167,47 @@ impl Bench<'_> {
         healthy: &Profile,
         tell: &mut impl FnMut(News),
     ) -> Vec<Part> {
-        let (next, (done, ended)) = (AtomicUsize::new(0), mpsc::channel());
+        let (next, (news, told)) = (AtomicUsize::new(0), mpsc::channel());
         let jobs = if self.is_alone { 1 } else { self.test.jobs.min(scenarios.len()) };
-        thread::scope(|scope| {
-            for done in vec![done; jobs] {
-                let next = &next;
-                scope.spawn(move || {
-                    let each = std::iter::repeat_with(|| next.fetch_add(1, Relaxed));
-                    for index in each
-                        .take_while(|it| *it < scenarios.len() && !self.interrupted.load(Relaxed))
-                    {
-                        let _ = done.send((index, self.scenario(scenarios[index], healthy)));
-                    }
-                });
-            }
-            let mut parts = Vec::new();
-            for (index, part) in ended {
+        let work = |news: mpsc::Sender<(Part, mpsc::Sender<()>)>| {
+            let announce = |part: &Part| {
+                let (receipt, printed) = mpsc::channel();
+                let _ = news.send((part.clone(), receipt));
+                let _ = printed.recv();
+            };
+            let each = std::iter::repeat_with(|| next.fetch_add(1, Relaxed))
+                .take_while(|it| *it < scenarios.len() && !self.interrupted.load(Relaxed));
+            Vec::from_iter(each.map(|index| {
                 // What the other scenarios have found stays.
-                let part = part.unwrap_or_else(|error: Error| {
-                    Part::new(
-                        scenarios[index].name(),
-                        Some(ProgramResult::CantTell),
-                        vec![error.message + "."],
-                    )
-                });
+                let part =
+                    self.scenario(scenarios[index], healthy, &announce).unwrap_or_else(|error| {
+                        let (name, doubts) = (scenarios[index].name(), vec![error.message + "."]);
+                        let part = Part::new(name, Some(ProgramResult::CantTell), doubts);
+                        announce(&part);
+                        part
+                    });
+                (index, part)
+            }))
+        };
+        thread::scope(|scope| {
+            let workers = vec![news; jobs].into_iter().map(|news| scope.spawn(|| work(news)));
+            let workers = Vec::from_iter(workers);
+            for (part, _receipt) in told {
                 tell(News::Ended(&part.scenario, &part.findings));
-                parts.push((index, part));
             }
-            parts.sort_by_key(|(index, _)| *index);
-            parts.into_iter().map(|(_, part)| part).collect()
+            let parts = workers.into_iter().flat_map(|it| it.join().expect("a run doesn't panic"));
+            BTreeMap::from_iter(parts).into_values().collect()
         })
     }
 
-    fn scenario(&self, scenario: Scenario, healthy: &Profile) -> Result<Part, Error> {
+    /// `announce` returns when the result is printed. Only then are the files written, so a full
+    /// disk can't take a finding with it.
+    fn scenario(
+        &self,
+        scenario: Scenario,
+        healthy: &Profile,
+        announce: &dyn Fn(&Part),
+    ) -> Result<Part, Error> {
         let (test, name) = (self.test, scenario.name());
         let trial = self.run(name, Purpose::Scenario(scenario, healthy), new_ids()?)?;
         let count = trial.survey.ids.keys().next_back().map_or(1, |last| last + 1);
@@ -200,18 +223,11 @@ impl Bench<'_> {
         let mut part = Part::of(name, &trial, judgement.doubts);
         (part.scenario.notes, part.scenario.repeated) = (judgement.notes, judgement.repeated);
         part.scenario.outage_us = trial.record.faults.as_ref().map_or(0, |it| it.1.longest().0);
-        let script = self.script(scenario, &trial);
-        if let Some(script) = &script {
-            self.keep((name, "scenario.hw"), |out| {
-                out.write_all(secrets::mask(script).as_bytes())
-            })?;
-        }
-        if trial.record.halt == Some(Halt::Interrupted) {
-            return Ok(part);
-        }
-        for harm in &judgement.harms {
+        let is_interrupted = trial.record.halt == Some(Halt::Interrupted);
+        let mut stories = Vec::new();
+        for harm in judgement.harms.iter().filter(|_| !is_interrupted) {
             let story = story::tell(test, scenario, (&trial, healthy), harm);
-            let mut finding = FindingReport {
+            part.findings.push(FindingReport {
                 scenario: name.to_owned(),
                 kind: harm.kind,
                 count: harm.count,
@@ -220,25 +236,42 @@ impl Bench<'_> {
                 steps: story.steps.clone(),
                 usual_cause: story.cause.to_owned(),
                 again: self.keeper.again((scenario != Scenario::Own).then_some(name)),
-                page: String::new(),
-            };
-            let html = page::html(
-                test.lang,
-                &trial,
-                (&finding, &story),
-                script.as_deref().unwrap_or_default(),
-            );
-            let file = format!("{}.html", summary::word(harm.kind));
-            finding.page = self
-                .keep((name, &file), |out| out.write_all(html.as_bytes()))?
-                .display()
-                .to_string();
-            part.findings.push(finding);
-        }
-        if !part.findings.is_empty() {
+                page: self.keeper.path(name, &page_name(harm.kind)).display().to_string(),
+            });
+            stories.push(story);
             part.scenario.result = Some(ProgramResult::Failed);
-            self.keep((name, "run.journal"), |out| trial.ended.write_journal(out))?;
         }
+        announce(&part);
+        self.keep_files(scenario, (&trial, &stories), &mut part);
         Ok(part)
     }
+
+    /// A file that can't be written becomes a note.
+    fn keep_files(
+        &self,
+        scenario: Scenario,
+        (trial, stories): (&Trial, &[Story]),
+        part: &mut Part,
+    ) {
+        let (name, script) = (scenario.name(), self.script(scenario, trial));
+        let mut results = Vec::from_iter(script.iter().map(|script| {
+            self.keep((name, "scenario.hw"), |out| out.write_all(secrets::mask(script).as_bytes()))
+        }));
+        let script = script.unwrap_or_default();
+        for (finding, story) in part.findings.iter_mut().zip(stories) {
+            let html = page::html(self.test.lang, trial, (finding, story), &script);
+            let file = page_name(finding.kind);
+            let result = self.keep((name, &file), |out| out.write_all(html.as_bytes()));
+            results.push(result.inspect_err(|_| finding.page.clear()));
+        }
+        if !part.findings.is_empty() {
+            results.push(self.keep((name, "run.journal"), |out| trial.ended.write_journal(out)));
+        }
+        let errors = results.into_iter().filter_map(Result::err);
+        part.scenario.notes.extend(errors.map(|error| error.message + "."));
+    }
+}
+
+fn page_name(kind: FindingKind) -> String {
+    format!("{}.html", summary::word(kind))
 }

@@ -37,16 +37,19 @@ pub fn seconds(time_us: u64) -> String {
     format!("{:.1} s", time_us as f64 / 1e6)
 }
 
+/// A wait, without the fraction of a second by which it was late.
+pub fn whole_seconds(length: Micros) -> String {
+    rough_duration(Micros::from_secs(length.0 / 1_000_000))
+}
+
 /// The first line is the answer, and the others belong below it.
 pub fn describe(finding: &FindingReport, lang: Lang) -> Vec<String> {
     let x = texts(lang).service;
     let steps =
         finding.steps.iter().map(|step| format!("{:>7}  {}", seconds(step.time_us), step.text));
     let head = [x.named(&finding.scenario, &finding.summary), x.usual_cause(&finding.usual_cause)];
-    head.into_iter()
-        .chain(steps)
-        .chain([x.again(&finding.again), x.picture(&finding.page)])
-        .collect()
+    let picture = (!finding.page.is_empty()).then(|| x.picture(&finding.page));
+    head.into_iter().chain(steps).chain([x.again(&finding.again)]).chain(picture).collect()
 }
 
 /// What stands in a report's file until the test has ended.
@@ -82,9 +85,6 @@ pub fn report(test: &Test, parts: Vec<Part>, is_interrupted: bool) -> ServiceRep
             report.caveats.extend((!report.caveats.contains(&caveat)).then_some(caveat));
         }
     }
-    report
-        .caveats
-        .extend(test.scripts.has_expectations.then(|| t.service.no_expectations.to_owned()));
     let tried = report.scenarios.iter().filter(|it| it.name != HEALTHY && it.result.is_some());
     let judged = tried.clone().filter(|it| it.result != Some(CantTell));
     report.longest_outage_us = judged.map(|it| it.outage_us).max().unwrap_or(0);

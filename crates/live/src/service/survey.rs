@@ -3,6 +3,7 @@
 use super::Test;
 use super::commands::{Board, FIRST_PROBE, Reading, hash};
 use crate::driver::Driver;
+use crate::presence::Others;
 use highwater_protocol::{Micros, Offset, PartitionId, Time};
 use highwater_sim::{PartitionHistory, Run};
 use highwater_wire::{Ids, Sighting, Standing, Stored};
@@ -20,6 +21,10 @@ pub struct Trace {
     pub places: Vec<(PartitionId, Offset)>,
     /// Whether the program has yet to get past one of those.
     pub waits: bool,
+    /// Whether any group has committed past one of those.
+    pub is_committed: bool,
+    /// Whether `--send` has written it twice to one topic.
+    pub was_sent_again: bool,
     pub results: Counts,
     /// The topics to which the program has written it.
     pub topics: BTreeSet<String>,
@@ -36,6 +41,16 @@ pub struct Survey {
     pub is_partial: bool,
 }
 
+/// What a survey counts.
+#[derive(Clone, Copy)]
+pub struct Scope<'a> {
+    pub ids: Ids,
+    /// Those whose commits count; all, if `None`.
+    pub groups: Option<&'a BTreeSet<String>>,
+    /// The topics that ids reach without the program.
+    pub others: &'a BTreeSet<String>,
+}
+
 /// What the healthy run has shown.
 #[derive(Clone, Default)]
 pub struct Profile {
@@ -49,7 +64,10 @@ pub struct Profile {
     pub lanes: BTreeSet<(String, u16)>,
     /// Those that have committed.
     pub groups: BTreeSet<String>,
-    /// All topics that were written to.
+    /// Whether it commits while it runs, and not only when it is stopped.
+    pub commits: bool,
+    pub others: Others,
+    /// All topics that it has written to.
     pub outputs: BTreeSet<String>,
     pub writes_replicated: bool,
     pub awaits_responses: bool,
@@ -118,16 +136,11 @@ fn is_working_topic(name: &str) -> bool {
 }
 
 impl Survey {
-    /// `groups` are those whose commits count; all, if `None`.
-    pub fn take(
-        test: &Test,
-        ids: Ids,
-        driver: &Driver,
-        board: &Board,
-        groups: Option<&BTreeSet<String>>,
-    ) -> Survey {
+    pub fn take(test: &Test, scope: Scope, driver: &Driver, board: &Board) -> Survey {
+        let Scope { ids, groups, others } = scope;
         let (run, mut survey) = (driver.run(), Survey::default());
         let mut fed: BTreeMap<u32, BTreeSet<&str>> = BTreeMap::new();
+        let mut sent = fed.clone();
         for own in existing(run).filter(|own| !run.history().is_internal(own.partition)) {
             let (id, topic) = (own.partition, topic_of(run, own));
             let is_input = test.scripts.inputs.iter().any(|input| input.topic == topic);
@@ -149,6 +162,10 @@ impl Survey {
                             fed.entry(number).or_default().insert(topic);
                             continue;
                         }
+                        if others.contains(topic) {
+                            trace.was_sent_again |= !sent.entry(number).or_default().insert(topic);
+                            continue;
+                        }
                         trace.topics.insert(topic.to_owned());
                         if is_result {
                             *trace.results.entry(topic.to_owned()).or_default() += 1;
@@ -158,7 +175,10 @@ impl Survey {
             survey.is_partial |= read.is_none();
         }
         let fed = fed.iter().filter(|(_, topics)| topics.len() == test.scripts.inputs.len());
-        for number in fed.map(|(number, _)| number).chain(board.accepted.keys()) {
+        // It isn't the program's fault if a write of `--send` is lost.
+        let accepted =
+            board.accepted.keys().filter(|it| others.is_empty() || sent.contains_key(it));
+        for number in fed.map(|(number, _)| number).chain(accepted) {
             survey.ids.entry(*number).or_default().is_due = true;
         }
         board.reading.iter().for_each(|reading| survey.add(reading));
@@ -191,9 +211,18 @@ impl Survey {
             }
         }
         passed.extend(committed(run, groups));
+        let commits = &run.history().program.commits;
+        let is_committed = |(id, offset): &(PartitionId, Offset)| {
+            commits.iter().any(|((own, _), series)| own == id && series.last() > Some(*offset))
+        };
         for trace in self.ids.values_mut() {
+            trace.is_committed = trace.places.iter().any(is_committed);
             trace.waits = trace.places.iter().any(|(id, offset)| passed.get(id) <= Some(offset));
         }
+    }
+
+    pub fn has_commit_from(&self, first: u32) -> bool {
+        self.ids.range(first..).any(|(_, trace)| trace.is_committed)
     }
 
     pub fn due(&self) -> impl Iterator<Item = (u32, &Trace)> + Clone {
@@ -213,6 +242,19 @@ fn committed(run: &Run, groups: Option<&BTreeSet<String>>) -> BTreeMap<Partition
         }
     }
     lowest
+}
+
+/// When the program was sent records once more, of partitions for which it commits.
+pub fn refetches(driver: &Driver) -> impl Iterator<Item = Time> {
+    let commits = driver.run().history().program.commits.keys();
+    let mut ends = BTreeMap::from_iter(commits.map(|(partition, _)| (*partition, 0)));
+    driver.cluster().sightings().iter().filter_map(move |(time, sighting)| match sighting {
+        Sighting::Fetched { partition, offsets } if !offsets.is_empty() => {
+            let end = std::mem::replace(ends.get_mut(partition)?, offsets.end);
+            (offsets.start < end).then_some(*time)
+        }
+        _ => None,
+    })
 }
 
 impl Items {
@@ -241,13 +283,15 @@ impl Items {
 }
 
 impl Profile {
-    /// All but the times and a job's items.
-    pub fn of(driver: &Driver, survey: &Survey) -> Profile {
+    /// All but what the run's course has shown.
+    pub fn of(driver: &Driver, survey: &Survey, others: Others) -> Profile {
         let (run, program) = (driver.run(), &driver.run().history().program);
         let replicas = |own: &PartitionHistory| {
             run.metadata().partition(own.partition).map_or(0, |it| it.replicas.len() as i64)
         };
-        let written = || existing(run).filter(|own| program.written.contains(&own.partition));
+        let is_output = |id: &PartitionId| !others.topics.contains(&lane(run, *id).0);
+        let outputs = BTreeSet::from_iter(program.written.iter().copied().filter(is_output));
+        let written = || existing(run).filter(|own| outputs.contains(&own.partition));
         let first = survey.due().next().map(|(_, trace)| &trace.results);
         let is_uniform = survey.due().all(|(_, trace)| Some(&trace.results) == first);
         let done = survey.due().filter(|(_, trace)| !trace.results.is_empty());
@@ -265,11 +309,14 @@ impl Profile {
             groups: groups.map(|(_, name)| name.to_owned()).collect(),
             outputs: written().map(|own| topic_of(run, own).to_owned()).collect(),
             writes_replicated: written().any(|own| replicas(own) > 1),
-            awaits_responses: sightings.any(|(_, it)| matches!(it, Sighting::Written { .. })),
+            awaits_responses: sightings.any(
+                |(_, it)| matches!(it, Sighting::Written { partition, .. } if is_output(partition)),
+            ),
             brokers: run.schedule().brokers.len(),
             can_spare_broker: in_use(run)
                 .all(|own| replicas(own) > own.min_insync_replicas.last().unwrap_or(1)),
             writing: to.since(from),
+            others,
             ..Profile::default()
         }
     }
@@ -282,6 +329,12 @@ impl Profile {
         self.aside(trace).is_some()
             || !trace.results.is_empty()
                 && self.each.as_ref().map_or_else(has_common, |each| each.iter().all(has))
+    }
+
+    /// Whether an id from this number on has a result as in the healthy run.
+    pub fn works_from(&self, survey: &Survey, first: u32) -> bool {
+        let is_usual = |place: &String| place.is_empty() || self.topics_with_ids.contains(place);
+        survey.ids.range(first..).any(|(_, trace)| trace.results.keys().any(is_usual))
     }
 
     /// A topic that has the id, and had none in the healthy run.

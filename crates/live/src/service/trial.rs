@@ -4,15 +4,18 @@ use super::catalogue::{Scenario, Stage};
 use super::commands::Commands;
 use super::course::{Course, Halt, Purpose, Record};
 use super::scripts::{self, Faults, Input};
-use super::survey::{Items, Survey};
+use super::survey::{Items, Scope, Survey, Trace};
 use super::{Keeper, Test};
+use crate::presence::Others;
 use crate::{Ended, Error, Options, Printer, Runner, Source, listen, listen_at};
 use highwater_protocol::{Micros, Time};
-use highwater_report::program::ProgramReport;
+use highwater_report::program::{ProgramRecordsReport, ProgramReport};
 use highwater_scenario::Diagnostic;
+use highwater_scenario::ast::Setting;
+use highwater_sim::ledger::Fate;
 use highwater_wire::{Ids, Samples};
 use highwater_words::texts;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::PathBuf;
@@ -30,6 +33,8 @@ pub struct Bench<'a> {
     pub interrupted: &'a AtomicBool,
     /// Whether no other run goes on, so that the brokers can have the setup's ports.
     pub is_alone: bool,
+    /// As far as a healthy run has shown them.
+    pub others: Others,
 }
 
 pub struct Trial {
@@ -37,6 +42,10 @@ pub struct Trial {
     pub ids: Ids,
     pub record: Record,
     pub survey: Survey,
+    /// The ids that were fed after the program was stopped.
+    pub absent: Vec<Trace>,
+    /// The topics that were known to get ids without the program.
+    pub other_topics: BTreeSet<String>,
     pub items: Items,
     /// When each id's `--send` succeeded, how many ids it was called for, and its last error.
     pub accepted: BTreeMap<u32, Time>,
@@ -79,11 +88,13 @@ impl Bench<'_> {
         Commands::prepare(test, folder.path())?;
         let commands = Commands::start(test, ids, folder.path())?;
         commands.await_readings(test.is_job().into());
-        let mut course = Course::new(test, (purpose, ids), &commands, self.interrupted);
+        let mut course =
+            Course::new(test, (purpose, ids), &self.others, &commands, self.interrupted);
         course.record.first_reading = commands.board().reading.clone();
         let (runner, faults) = self.runner(purpose, ids)?;
         course.record.faults = faults.map(|faults| (Time::ZERO, faults));
-        let mut ended = runner.conduct(program, &mut |driver| course.tick(driver))?;
+        let mut ended =
+            runner.conduct(program, self.others.clone(), &mut |driver| course.tick(driver))?;
 
         let mut record = course.record;
         if self.interrupted.load(Ordering::Relaxed) {
@@ -93,13 +104,17 @@ impl Bench<'_> {
         }
         let (board, zero) = (commands.board(), ended.driver.start_clock());
         let groups = if let Purpose::Scenario(_, it) = purpose { Some(&it.groups) } else { None };
-        let mut survey = Survey::take(test, ids, &ended.driver, &board, groups);
+        let scope = Scope { ids, groups, others: &self.others.topics };
+        let mut survey = Survey::take(test, scope, &ended.driver, &board);
         record.last_reading.iter().for_each(|reading| survey.add(reading));
+        let absent = survey.ids.split_off(&record.first_absent.unwrap_or(u32::MAX));
         let time = |at: &std::time::Instant| Time(at.duration_since(zero).as_micros() as u64);
         Ok(Trial {
             items: Items::of(test, &ended.driver, board.reading.as_deref()),
             accepted: board.accepted.iter().map(|(number, at)| (*number, time(at))).collect(),
             sent: board.next,
+            absent: absent.into_values().collect(),
+            other_topics: self.others.topics.clone(),
             refusal: board.refusal.clone(),
             unreadable: board.unreadable.clone().filter(|_| board.reading.is_none()),
             ended,
@@ -113,7 +128,10 @@ impl Bench<'_> {
     /// Also gives the faults that are in the script from its start.
     fn runner(&self, purpose: Purpose, ids: Ids) -> Result<(Runner, Option<Faults>), Error> {
         let Test { scripts, samples, lang, .. } = self.test;
-        let size = |input: &Input| format!(" record.size={}", samples[&input.sample].len() + 50);
+        let size = |input: &Input, own: &[Setting]| match Setting::find(own, "record.size") {
+            Some(_) => String::new(),
+            None => format!(" record.size={}", samples[&input.sample].len() + 50),
+        };
         let mut script = scripts::compile(scripts.without_faults(size), *lang)?;
         let faults = match (purpose, &scripts.faults) {
             (Purpose::Scenario(..), Some((Time::ZERO, faults))) => Some(faults.clone()),
@@ -154,12 +172,11 @@ impl Bench<'_> {
         &self,
         (run, file): (&str, &str),
         write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
-    ) -> Result<PathBuf, Error> {
+    ) -> Result<(), Error> {
         let (file, path) = self.keeper.create(run, file)?;
         let mut out = io::BufWriter::new(file);
         let written = write(&mut out).and_then(|()| out.flush());
-        written.map_err(|error| format!("can't write {}: {error}", path.display()))?;
-        Ok(path)
+        written.map_err(|error| format!("can't write {}: {error}", path.display()).into())
     }
 
     /// The scenario as it ran, for people to edit. The journal has every line that was added.
@@ -173,6 +190,27 @@ impl Bench<'_> {
 }
 
 impl Trial {
+    /// What is known of the brokers' other clients after this run.
+    pub fn others(&self) -> Others {
+        let reached = self.absent.iter().flat_map(|trace| &trace.topics);
+        let presence = self.ended.driver.presence.as_ref();
+        let heard = presence.filter(|_| self.record.first_absent.is_some());
+        Others {
+            topics: self.other_topics.iter().chain(reached).cloned().collect(),
+            requests: heard.and_then(|presence| presence.heard.clone()),
+        }
+    }
+
+    /// The program's writes that the brokers have acknowledged and lost.
+    pub fn losses(&self) -> impl Iterator<Item = &ProgramRecordsReport> {
+        let records = self.ended.outcome.report.records.iter();
+        records.filter(|it| it.fate == Fate::Lost && !self.other_topics.contains(&it.topic))
+    }
+
+    pub fn lost(&self) -> u64 {
+        self.losses().map(|run| run.count).sum()
+    }
+
     /// The last whole lines of the program's output, without colours.
     pub fn output(&self) -> String {
         let read = || {

@@ -105,7 +105,11 @@ fn finish(
             Err(error) => return own.with_error_code(error),
         };
         state.payloads.answered(batch.first_value, !answer.error.is_none());
-        state.sight(Sighting::Written { batch: batch.first_value, error: answer.error });
+        state.sight(Sighting::Written {
+            partition: answer.partition,
+            batch: batch.first_value,
+            error: answer.error,
+        });
         let error = match answer.error {
             ErrorCode::KafkaStorageError if version < 4 => ErrorCode::NotLeaderOrFollower,
             error => error,

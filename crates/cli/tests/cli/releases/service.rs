@@ -28,7 +28,7 @@ const PASS: Case = Case {
     flags: &[
         "--before=env >> before.env",
         "--send=env >> send.env; echo $HIGHWATER_ID >> $HIGHWATER_DIR/inbox",
-        "--results=env >> results.env; sort -u $HIGHWATER_DIR/inbox",
+        "--results=env >> results.env; sort -u $HIGHWATER_DIR/done",
     ],
     behaviour: "relays-inbox",
 };

@@ -17,6 +17,12 @@ pub fn command() -> Vec<String> {
     [own].into_iter().chain(flags.map(str::to_owned)).collect()
 }
 
+/// For `--send`: writes the id to `orders`, at the address that the service has noted.
+pub fn sender() -> String {
+    let servers = "KAFKA_BOOTSTRAP_SERVERS=$(cat $HIGHWATER_DIR/servers)";
+    format!("{servers} {BEHAVIOUR}=sends ID={{id}} '{}'", command().join("' '"))
+}
+
 fn connect() -> Client {
     Client::at(&env::var("KAFKA_BOOTSTRAP_SERVERS").expect("the tool sets it"), "service")
 }
@@ -33,6 +39,13 @@ fn run() {
         return;
     };
     let folder = Path::new(&folder);
+    if behaviour == "sends" {
+        let mut client = connect();
+        client.value = env::var("ID").expect("the command sets it").into();
+        return assert!(client.write(-1, 1));
+    }
+    let servers = env::var("KAFKA_BOOTSTRAP_SERVERS").expect("the tool sets it");
+    fs::write(folder.join("servers"), servers).expect("there is room");
     writeln!(io::stdout(), "<script>alert(1)</script>").expect("there is a log");
     let is_restart = folder.join("started").exists();
     append(folder.join("started"), "");
@@ -41,9 +54,15 @@ fn run() {
             writeln!(io::stderr(), "error: no licence").expect("there is a log");
             process::exit(3);
         }
-        "starts-once" if is_restart => loop {
-            thread::park();
-        },
+        "starts-once" if is_restart => idle(),
+        "idles" => idle(),
+        "then-leaks" if is_restart => {
+            let _clients = Vec::from_iter((0..1_001).map(|_| connect()));
+            idle();
+        }
+        "then-sets-aside" if is_restart => forward("dead"),
+        "forwards" | "then-sets-aside" => forward("other"),
+        "then-redoes" | "then-never-commits" if !is_restart => sink("saves-first"),
         "stores-offset" => sink_with_own_offset(),
         "relays-inbox" | "relays-inbox-late" | "routes-inbox" => relay(folder, &behaviour, false),
         "forgets-inbox" => relay(folder, &behaviour, is_restart),
@@ -52,9 +71,30 @@ fn run() {
     }
 }
 
+fn idle() {
+    loop {
+        thread::park();
+    }
+}
+
+fn forward(topic: &'static str) {
+    let mut client = connect();
+    client.topic = topic;
+    let mut offset = client.committed();
+    loop {
+        thread::sleep(POLL);
+        for record in client.read(offset) {
+            (client.value, offset) = (record.value.unwrap_or_default(), record.offset + 1);
+            while !client.write(-1, 1) {}
+            client.commit(offset);
+        }
+    }
+}
+
 fn sink(behaviour: &str) {
     let mut client = connect();
-    let mut offset = client.committed();
+    let mut committed = client.committed();
+    let mut offset = committed;
     loop {
         thread::sleep(POLL);
         let records = client.read(offset);
@@ -63,12 +103,20 @@ fn sink(behaviour: &str) {
         if behaviour == "commits-first" {
             client.commit(offset);
         }
-        for id in records.iter().filter_map(|record| record.key.as_deref()) {
+        for id in records.iter().filter_map(|it| it.key.as_deref().or(it.value.as_deref())) {
             if behaviour != "filters" || !crc32fast::hash(id).is_multiple_of(3) {
                 append("db", &String::from_utf8_lossy(id));
             }
         }
-        client.commit(offset);
+        match behaviour {
+            "then-redoes" => offset = committed,
+            "then-never-commits" => {}
+            "commits-each-tenth" if offset < committed + 10 => {}
+            _ => {
+                client.commit(offset);
+                committed = offset;
+            }
+        }
     }
 }
 
@@ -102,7 +150,7 @@ fn relay(folder: &Path, behaviour: &str, skips: bool) {
             client.topic = if is_other { "other" } else { "orders" };
             client.value = line.to_owned().into();
             while !client.write(-1, 1) {}
-            append(folder.join("done"), "");
+            append(folder.join("done"), line);
             done += 1;
         }
         thread::sleep(POLL);

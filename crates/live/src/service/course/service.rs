@@ -2,9 +2,8 @@
 
 use super::{Course, Halt, Purpose, Step};
 use crate::driver::{Driver, Life};
-use crate::service::commands::Pace;
-use crate::service::scripts::RATE;
-use crate::service::survey::{Survey, Trace, inputs, lane};
+use crate::service::commands::{FIRST_PROBE, Pace};
+use crate::service::survey::{Scope, Survey, Trace, inputs, lane};
 use highwater_protocol::{Micros, Time};
 use std::time::Instant;
 
@@ -24,6 +23,8 @@ const LATE_HEALTHY: Micros = Micros::from_secs(4);
 const SETTLE: Micros = Micros::from_millis(700);
 /// A killed producer's transaction can block its successor until the default timeout is noticed.
 const TRANSACTION_END: Micros = Micros::from_secs(75);
+/// Clients commit every 5 s, unless they are told otherwise.
+const FIRST_COMMIT: Micros = Micros::from_secs(6);
 /// Ids of `--send` that show that the service works again.
 const SENT_AGAIN: usize = 6;
 /// More results for one id are no progress.
@@ -42,7 +43,11 @@ impl Course<'_> {
             driver.skip(Micros::from_millis(500));
         }
         self.restart(driver)?;
-        if self.step != Step::Starting && driver.run().now() >= self.next_survey {
+        if self.test.send.is_none() && self.fed(driver) > FIRST_PROBE {
+            return Err(Halt::OutOfIds);
+        }
+        let is_watched = !matches!(self.step, Step::Starting | Step::Stopping | Step::Absent);
+        if is_watched && driver.run().now() >= self.next_survey {
             self.look(driver);
         }
         let (step, now) = (self.step, driver.run().now());
@@ -54,7 +59,7 @@ impl Course<'_> {
                 if self.has_healed(driver)?
                     && self.record.healed <= now.0.checked_sub(AFTERMATH.0).map(Time) =>
             {
-                self.mark = self.fed(driver);
+                self.record.first_later = self.fed(driver);
                 self.enter(Step::Recovering, driver);
                 let partitions = inputs(self.test, driver.run()).map(|own| own.index + 1).max();
                 self.each_feed(
@@ -63,7 +68,13 @@ impl Course<'_> {
                 )
             }
             Step::Recovering => self.recover(driver),
+            Step::Proving => self.await_proof(driver),
             Step::Draining => self.drain(driver),
+            Step::Stopping => self.await_stop(driver),
+            Step::Absent => {
+                self.watch_absence(driver);
+                Ok(())
+            }
             Step::Faulting | Step::Over => Ok(()),
         }
     }
@@ -71,7 +82,9 @@ impl Course<'_> {
     fn look(&mut self, driver: &Driver) {
         let (began, now) = (Instant::now(), driver.run().now());
         let groups = self.healthy().map(|profile| &profile.groups);
-        let new = Survey::take(self.test, self.ids, driver, &self.commands.board(), groups);
+        let scope = Scope { ids: self.ids, groups, others: &self.others.topics };
+        let new = Survey::take(self.test, scope, driver, &self.commands.board());
+        self.record.has_committed |= self.record.faults.is_none() && new.has_commit_from(0);
         let count = |own: &Survey| own.ids.values().filter(|it| !it.results.is_empty()).count();
         if new.has_results
             && (self.record.first_result.is_none() || count(&new) > count(&self.survey))
@@ -86,23 +99,34 @@ impl Course<'_> {
         self.next_survey = now + SURVEY_PAUSE.max(Micros(began.elapsed().as_micros() as u64 * 20));
     }
 
-    /// How many ids were handed out.
-    fn fed(&self, driver: &Driver) -> u32 {
+    /// How many ids were handed out, to every input.
+    pub(super) fn fed(&self, driver: &Driver) -> u32 {
         let (run, feeds) = (driver.run(), &self.test.scripts.feeds);
-        let index = run.schedule().producers.iter().position(|it| feeds.contains(&it.name));
-        let produced = index.and_then(|index| run.history().producers[index].produced.last());
+        let all = run.schedule().producers.iter().zip(&run.history().producers);
+        let own = all.filter(|(spec, _)| feeds.iter().any(|feed| feed.name == spec.name));
+        let produced = own.map(|(_, history)| history.produced.last().unwrap_or(0)).min();
         produced.map_or_else(|| self.commands.board().next, |count| count as u32)
     }
 
-    fn each_feed(&self, line: impl Fn(&str) -> String, driver: &mut Driver) -> Result<(), Halt> {
-        let lines = self.test.scripts.feeds.iter().map(|feed| line(feed) + "\n");
+    pub(super) fn is_sending(&self) -> bool {
+        let board = self.commands.board();
+        let has_more = matches!(board.pace, Pace::Until(end) if board.next < end);
+        self.test.send.is_some() && (board.is_sending || has_more)
+    }
+
+    pub(super) fn each_feed(
+        &self,
+        line: impl Fn(&str) -> String,
+        driver: &mut Driver,
+    ) -> Result<(), Halt> {
+        let lines = self.test.scripts.feeds.iter().map(|feed| line(&feed.name) + "\n");
         self.add(&lines.collect::<String>(), driver)
     }
 
-    fn feed(&mut self, driver: &mut Driver) -> Result<(), Halt> {
+    pub(super) fn feed(&mut self, driver: &mut Driver) -> Result<(), Halt> {
         self.is_feeding = true;
         self.commands.board().pace = Pace::Steady;
-        self.each_feed(|feed| format!("rate {feed} {RATE}"), driver)
+        self.each_feed(|feed| format!("rate {feed} {}", self.test.scripts.rate), driver)
     }
 
     pub(super) fn stop_feeding(&mut self, driver: &mut Driver) {
@@ -194,9 +218,13 @@ impl Course<'_> {
         match self.purpose {
             Purpose::Scenario(_, healthy) => healthy.is_complete(trace),
             // It may be on its way through a topic of the program's own.
-            _ if trace.waits && trace.places.len() > self.test.scripts.inputs.len() => false,
+            _ if trace.waits && trace.places.len() > self.inputs() => false,
             _ => !trace.results.is_empty(),
         }
+    }
+
+    fn inputs(&self) -> usize {
+        self.test.scripts.inputs.len() + self.others.topics.len()
     }
 
     /// How far the program is with the ids below this number.
@@ -211,9 +239,10 @@ impl Course<'_> {
     fn recover(&mut self, driver: &mut Driver) -> Result<(), Halt> {
         if self.record.first_judged == u32::MAX && self.survey.has_results {
             self.record.first_judged = self.fed(driver);
-            self.mark = self.record.first_judged;
+            self.record.first_later = self.record.first_judged;
         }
-        let later = self.survey.due().filter(|(number, _)| *number >= self.mark);
+        let first = self.record.first_later;
+        let later = self.survey.due().filter(|(number, _)| *number >= first);
         let done = later.filter(|(_, trace)| !trace.results.is_empty() || !trace.waits);
         let (alive, wanted) = match (&self.test.send, self.healthy()) {
             (None, Some(healthy)) => {
@@ -229,12 +258,10 @@ impl Course<'_> {
             _ => (done.filter(|(_, it)| !it.results.is_empty()).count(), SENT_AGAIN),
         };
         if alive < wanted {
-            self.progress(self.work(self.mark) + alive as u64);
+            self.progress(self.work(first) + alive as u64);
             return self.check_stall(driver);
         }
-        self.stop_feeding(driver);
-        self.enter(Step::Draining, driver);
-        Ok(())
+        self.begin_proof(driver)
     }
 
     fn check_stall(&self, driver: &Driver) -> Result<(), Halt> {
@@ -254,13 +281,9 @@ impl Course<'_> {
     }
 
     fn drain(&mut self, driver: &mut Driver) -> Result<(), Halt> {
-        let is_sending = self.test.send.is_some() && {
-            let board = self.commands.board();
-            board.is_sending || matches!(board.pace, Pace::Until(end) if board.next < end)
-        };
         let handed_out = u64::from(self.fed(driver));
         self.progress(self.work(u32::MAX) + self.survey.due().count() as u64 + handed_out);
-        if is_sending {
+        if self.is_sending() {
             self.idle = Micros::ZERO;
         }
         let open = self.survey.due().filter(|(_, trace)| !self.is_complete(trace));
@@ -277,11 +300,23 @@ impl Course<'_> {
             Some(_) => LATE_HEALTHY + self.latency() * 2,
         };
         // Only what the last survey has seen counts.
-        if self.idle > quiet + driver.run().now().since(self.surveyed) {
-            self.record.awaited = waits.map(|_| self.idle);
-            self.enter(Step::Over, driver);
+        if self.idle <= quiet + driver.run().now().since(self.surveyed) {
+            return Ok(());
+        }
+        self.record.awaited = waits.map(|_| self.idle);
+        match self.purpose {
+            Purpose::Healthy if self.may_commit_soon(driver) => {}
+            Purpose::Healthy => return self.stop_program(driver),
+            _ => self.enter(Step::Over, driver),
         }
         Ok(())
+    }
+
+    /// The scenarios for programs that commit apply only if the healthy run has seen a commit.
+    fn may_commit_soon(&self, driver: &Driver) -> bool {
+        let (run, first) = (driver.run(), self.record.first_result.unwrap_or(Time::ZERO));
+        let has_group = run.schedule().program_groups().next().is_some();
+        has_group && !self.record.has_committed && run.now() < first + FIRST_COMMIT
     }
 
     /// How long results are awaited for ids that the program is past. One that wasn't killed may

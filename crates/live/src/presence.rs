@@ -1,0 +1,99 @@
+//! What the brokers see of a program under test that is down or paused, and of their other clients.
+//!
+//! A signal reaches only the processes that the tool has started. The system closes a killed
+//! process's connections, so one that stays open, or a further request, shows a survivor.
+
+use crate::sockets::{Peer, PeerId};
+use highwater_sim::schedule::RequestKind;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+/// What was under way when a process ended has arrived after this time, also on a busy machine.
+const GRACE: Duration = Duration::from_secs(2);
+
+/// What the brokers saw while the program was stopped. `--send` and `--results` may use Kafka.
+#[derive(Clone, Default)]
+pub struct Others {
+    /// The topics that got ids.
+    pub topics: BTreeSet<String>,
+    /// The kinds of their requests; `None` if nobody was connected.
+    pub requests: Option<Vec<RequestKind>>,
+}
+
+#[derive(Default)]
+pub struct Presence {
+    others: Others,
+    /// The open connections that are known to be the program's.
+    own: BTreeSet<PeerId>,
+    /// Those that were open at a kill. They get no response, and only the program closes them.
+    unanswered: BTreeMap<PeerId, Peer>,
+    /// Those that were open when its processes had ended, each with its deadline.
+    lingering: BTreeMap<PeerId, Instant>,
+    silent_from: Option<Instant>,
+    has_broken_silence: bool,
+    /// As [`Others::requests`], for all connections since this was last set.
+    pub heard: Option<Vec<RequestKind>>,
+}
+
+impl Presence {
+    pub fn new(others: Others) -> Presence {
+        Presence { others, ..Presence::default() }
+    }
+
+    /// Takes note of a request, which writes to these `topics`. Returns whether its connection
+    /// only brings input, so that the program's faults must spare it.
+    pub fn note(&mut self, id: PeerId, kind: Option<RequestKind>, topics: &[String]) -> bool {
+        let heard = self.heard.get_or_insert_default();
+        heard.extend(kind.filter(|kind| !heard.contains(kind)));
+        let is_input =
+            !topics.is_empty() && topics.iter().all(|it| self.others.topics.contains(it));
+        let is_own = match (&self.others.requests, kind) {
+            (None, _) => true,
+            (Some(_), Some(RequestKind::Produce)) => !is_input,
+            (Some(theirs), Some(kind)) => !theirs.contains(&kind),
+            (Some(_), None) => false,
+        };
+        self.own.extend(is_own.then_some(id));
+        let is_own = self.own.contains(&id);
+        let is_silent = self.silent_from.is_some_and(|from| from <= Instant::now());
+        self.has_broken_silence |= is_own && is_silent;
+        is_input && !is_own
+    }
+
+    pub fn closed(&mut self, id: PeerId) {
+        self.own.remove(&id);
+        self.unanswered.remove(&id);
+        self.lingering.remove(&id);
+    }
+
+    /// Keeps a killed program's connection open. Any other one is closed.
+    pub fn leave_open(&mut self, peer: Peer) {
+        if self.own.contains(&peer.id) {
+            self.unanswered.insert(peer.id, peer);
+        }
+    }
+
+    /// The program's processes have ended.
+    pub fn expect_closing(&mut self) {
+        for id in &self.own {
+            self.lingering.entry(*id).or_insert(Instant::now() + GRACE);
+        }
+    }
+
+    pub fn expect_silence(&mut self, is_expected: bool) {
+        self.silent_from = is_expected.then(|| Instant::now() + GRACE);
+    }
+
+    pub fn is_silence_expected(&self) -> bool {
+        self.silent_from.is_some()
+    }
+
+    /// Whether a connection is still open that should end with the program.
+    pub fn is_closing(&self) -> bool {
+        !self.unanswered.is_empty() || !self.lingering.is_empty()
+    }
+
+    pub fn has_survivor(&self) -> bool {
+        self.has_broken_silence || self.lingering.values().any(|due| *due <= Instant::now())
+    }
+}
