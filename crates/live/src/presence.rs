@@ -10,6 +10,8 @@ use std::time::{Duration, Instant};
 
 /// What was under way when a process ended has arrived after this time, also on a busy machine.
 const GRACE: Duration = Duration::from_secs(2);
+/// A survivor that had no connection has made one after this further time.
+const RECONNECT: Duration = Duration::from_secs(1);
 
 /// What the brokers saw while the program was stopped. `--send` and `--results` may use Kafka.
 #[derive(Clone, Default)]
@@ -31,6 +33,9 @@ pub struct Presence {
     lingering: BTreeMap<PeerId, Instant>,
     silent_from: Option<Instant>,
     has_broken_silence: bool,
+    was_killed: bool,
+    /// Whether a survivor would have shown at any of the kills.
+    was_watched: bool,
     /// As [`Others::requests`], for all connections since this was last set.
     pub heard: Option<Vec<RequestKind>>,
 }
@@ -66,11 +71,18 @@ impl Presence {
         self.lingering.remove(&id);
     }
 
-    /// Keeps a killed program's connection open. Any other one is closed.
-    pub fn leave_open(&mut self, peer: Peer) {
-        if self.own.contains(&peer.id) {
-            self.unanswered.insert(peer.id, peer);
-        }
+    /// Keeps the program's connections open. The other ones are closed.
+    pub fn killed(&mut self, peers: Vec<Peer>) {
+        let own = peers.into_iter().filter(|peer| self.own.contains(&peer.id));
+        self.unanswered.extend(own.map(|peer| (peer.id, peer)));
+        self.was_killed = true;
+        self.was_watched |= !self.unanswered.is_empty();
+    }
+
+    /// The program runs again. `is_heard` if a broker takes connections.
+    pub fn revived(&mut self, is_heard: bool) {
+        let was_long = self.silent_from.take().is_some_and(|from| from.elapsed() >= RECONNECT);
+        self.was_watched |= self.was_killed && was_long && is_heard;
     }
 
     /// The program's processes have ended.
@@ -80,8 +92,8 @@ impl Presence {
         }
     }
 
-    pub fn expect_silence(&mut self, is_expected: bool) {
-        self.silent_from = is_expected.then(|| Instant::now() + GRACE);
+    pub fn expect_silence(&mut self) {
+        self.silent_from = Some(Instant::now() + GRACE);
     }
 
     pub fn is_silence_expected(&self) -> bool {
@@ -91,6 +103,11 @@ impl Presence {
     /// Whether a connection is still open that should end with the program.
     pub fn is_closing(&self) -> bool {
         !self.unanswered.is_empty() || !self.lingering.is_empty()
+    }
+
+    /// Whether the program was killed only when the brokers couldn't have noticed a survivor.
+    pub fn is_unconfirmed(&self) -> bool {
+        self.was_killed && !self.was_watched
     }
 
     pub fn has_survivor(&self) -> bool {

@@ -45,7 +45,7 @@ pub struct FindingReport {
     pub usual_cause: String,
     /// The command that repeats the scenario, with passwords masked.
     pub again: String,
-    /// Path of the HTML file.
+    /// Path of the HTML file; empty if it couldn't be written.
     pub page: String,
 }
 

@@ -6939,12 +6939,15 @@ service-set-aside = Ids that went to { $topic }, and don't count as lost: { $cou
 # $count, $all
 service-filtered = { $count } of { $all } ids gave no result even without a fault. Such ids aren't judged.
 service-survived = The program still talked to the brokers after it was killed, stopped or paused, so the fault didn't happen. Run the service itself, without a container or a daemon in between, and end any copy that is left.
+service-unconfirmed = The program had no connection when it was killed, so the brokers didn't see it end. Keep it down for 4 s while a broker is up, or kill it while it is connected.
 service-leaks = The tool refused connections, because { $count } were open. Let the program close the clients that it no longer uses.
 service-out-of-ids = A run can follow { $count } ids, and this one needed more. Use a lower rate, smaller bursts or a shorter `run`.
 service-taken-for-input = Ids reach { $topics } while the program is stopped, so records there don't count as its results.
 service-only-others = Ids reached only { $topics }, and they do that without the program. Check that it reads its input and that no other copy runs, or add `--results`.
 service-more-others = In a second run, ids also reached { $topics } while the program was stopped. Let `--send` write to the same topics each time, and stop other programs that use these ports.
 service-results-without = `--results` printed ids that were fed while the program was stopped. Let it print only what the program has stored, and end any other copy of the program.
+service-no-id-in-kafka = No id went through Kafka, so the brokers can't see who made the results. Let `--results` print what the program has stored, and check that the program writes its input to Kafka.
+service-topics-not-judged = Only what `--results` prints is judged, and that wasn't read from Kafka. To judge what reaches { $topics }, leave out `--results`.
 service-no-later-result = No input after the fault gave a result as on a healthy cluster. Look at the program's log, or raise `--wait`.
 service-no-later-commit = The program committed before the fault, but then none of its new input for { $length }. Look at its log. If it commits that seldom, raise `--wait`.
 # $length, $count, $all, $ids

@@ -124,10 +124,14 @@ impl Driver {
             _ => return false,
         };
         let _ = program.orders.send(action);
-        let (life, peers) = (program.life, (action == Crash).then(|| self.detach_all()));
-        if let Some(presence) = &mut self.presence {
-            peers.into_iter().flatten().for_each(|peer| presence.leave_open(peer));
-            presence.expect_silence(life == Paused);
+        let peers = if action == Crash { self.detach_all() } else { Vec::new() };
+        let is_heard = self.ports.iter().any(|port| !self.run().refuses_connections(port.broker));
+        match (&mut self.presence, action) {
+            (Some(presence), Crash) => presence.killed(peers),
+            (Some(presence), Pause) => presence.expect_silence(),
+            // A paused program wakes up to handle SIGTERM.
+            (Some(presence), _) => presence.revived(is_heard),
+            (None, _) => {}
         }
         true
     }
@@ -159,7 +163,9 @@ impl Driver {
         }
         if let Some(presence) = &mut self.presence {
             presence.expect_closing();
-            presence.expect_silence(program.life != Life::Running);
+            if program.life != Life::Running {
+                presence.expect_silence();
+            }
         }
     }
 
@@ -184,6 +190,14 @@ impl Driver {
         let (run, crash) = (self.run(), Action::Program(ProgramAction::Crash));
         let own = run.history().actions.iter();
         own.filter(move |it| run.schedule().actions[it.1 as usize].action == crash).map(|it| it.0)
+    }
+
+    /// Whether the program has never run, because the script starts it later.
+    pub fn awaits_first_start(&self) -> bool {
+        let (run, start) = (self.run(), Action::Program(ProgramAction::Start));
+        let mut done = run.history().actions.iter();
+        self.script.starts_program()
+            && done.all(|it| run.schedule().actions[it.1 as usize].action != start)
     }
 
     /// Whether the script has left the program down, with no start to come.

@@ -204,7 +204,8 @@ impl Scenario {
             }
             KillBeforeCommit => kill(0, "before commit "),
             Evicted => vec![
-                (0, "before commit hold commit for 11s".to_owned()),
+                // The response comes during the pause, so that a survivor reacts to it.
+                (0, "before commit hold commit for 9s".to_owned()),
                 (0, format!("before commit pause {app} for 11s")),
                 (0, format!("before commit evict {app}")),
             ],

@@ -8,6 +8,7 @@ use super::survey::{Counts, Profile, Survey, Trace, lane};
 use super::trial::Trial;
 use crate::circumstances::Exit;
 use crate::driver::Shortage;
+use crate::presence::Presence;
 use crate::{notices, verdict};
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
 use highwater_protocol::Micros;
@@ -140,6 +141,15 @@ fn foreign_results(trial: &Trial, t: &Texts) -> Option<String> {
     is_surprise.then(|| t.service.more_others(&listed(&new, t)))
 }
 
+/// Whether `--results` has ids that weren't read from Kafka. `--send` may have stored them itself.
+pub fn bypasses_kafka(test: &Test, trial: &Trial) -> bool {
+    test.send.is_some() && test.results.is_some() && trial.ended.outcome.report.fetched == 0
+}
+
+pub fn topics_with_ids(trial: &Trial) -> BTreeSet<String> {
+    trial.survey.ids.values().flat_map(|trace| trace.topics.iter().cloned()).collect()
+}
+
 /// The same as [`flaw`], for a run without faults.
 pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
     let (t, due) = (texts(test.lang), trial.survey.due());
@@ -150,6 +160,9 @@ pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
         false => Some(t.cluster.nothing_connected.to_owned()),
         true if is_empty => Some(no_result(test, trial, t)),
         true if test.is_job() => old_lines(test, trial),
+        true if bypasses_kafka(test, trial) && topics_with_ids(trial).is_empty() => {
+            Some(t.service.no_id_in_kafka.to_owned())
+        }
         true if due.clone().all(|(_, it)| it.results.is_empty()) => Some(
             trial
                 .refusal
@@ -292,6 +305,8 @@ fn open_questions(test: &Test, trial: &Trial) -> Vec<String> {
     };
     let idle = idle.into_iter().map(|(line, _)| line).filter(|it| is_wanted(it) && !is_moot(it));
     let mut doubts = Vec::from_iter(idle.map(|line| t.service.no_effect(script.line(line))));
+    let is_unconfirmed = driver.presence.as_ref().is_some_and(Presence::is_unconfirmed);
+    doubts.extend(is_unconfirmed.then(|| t.service.unconfirmed.to_owned()));
     let exposed = verdict::with_fate(report, Fate::Exposed);
     doubts.extend(
         (report.at_risk > 0)

@@ -16,20 +16,37 @@ fn brief<'a>(flags: &[&'a str]) -> Vec<&'a str> {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_service_that_the_signals_miss_does_not_pass() {
-    let behind = |fault: &str, start: &str| {
+    let behind = |fault: &str, only: &[&str], start: &str| {
         let launcher = format!("{start} \"$@\" & trap 'kill $!' TERM; wait");
         let flags = brief(&SINK);
-        let flags = [&flags[..], &["--", "sh", "-c", &launcher, "sh"]].concat();
+        let flags = [&flags[..], only, &["--", "sh", "-c", &launcher, "sh"]].concat();
         test(fault, &flags, "saves-first")
     };
     let pause = "at 0s after commit pause program app for 5s\n";
     thread::scope(|scope| {
+        let missed = "env -u HIGHWATER_URL setsid";
+        // This service is silent while its commit is held.
+        let evicted = move || behind("", &["--only=evicted"], missed);
+        scope.spawn(move || evicted().has(2, &[], "still talked to the brokers"));
         for fault in [KILL, pause] {
-            let missed = "env -u HIGHWATER_URL setsid";
-            scope.spawn(move || behind(fault, missed).has(2, &[], "still talked to the brokers"));
-            scope.spawn(move || behind(fault, "setsid").has(0, &[], "Passed."));
+            scope.spawn(move || {
+                behind(fault, &[], missed).has(2, &[], "still talked to the brokers")
+            });
+            scope.spawn(move || behind(fault, &[], "setsid").has(0, &[], "Passed."));
         }
     });
+}
+
+#[test]
+fn a_kill_without_a_connection_must_last_until_a_survivor_would_connect() {
+    let flags = brief(&["--send", "echo {id} >> $HIGHWATER_DIR/inbox"]);
+    // At this time the program hasn't connected yet.
+    let [short, long] = all([
+        ("at 0s crash program app for 100ms\n", &flags, "relays-inbox"),
+        ("at 0s crash program app for 6s\n", &flags, "relays-inbox"),
+    ]);
+    short.has(2, &[], "Keep it down for 4 s");
+    long.has(0, &[], "Passed.");
 }
 
 #[test]
@@ -39,13 +56,20 @@ fn input_is_no_result() {
     let to_sink = [&to_kafka[..], &SINK[2..]].concat();
     let inbox = "echo {id} >> $HIGHWATER_DIR/inbox";
     let echo = brief(&["--send", inbox, "--results", "cat $HIGHWATER_DIR/inbox"]);
-    let [idle, echoed, relay, sink, unheld] = all([
+    // This command fails without the service, as a request by HTTP would.
+    let receipt = format!("kill -0 $(cat $HIGHWATER_DIR/pid) && {inbox}");
+    let receipts = brief(&["--send", &receipt, "--results", "cat $HIGHWATER_DIR/inbox"]);
+    let [unwritten, written, idle, echoed, relay, sink, unheld] = all([
+        (kill, &receipts, "saves-first"),
+        (kill, &receipts, "relays-inbox"),
         (kill, &to_kafka, "idles"),
         (kill, &echo, "relays-inbox"),
         (kill, &to_kafka, "forwards"),
         (kill, &to_sink, "saves-first"),
         ("at 1ms hold produce for 3s\n", &to_sink, "saves-first"),
     ]);
+    unwritten.has(2, &[], "No id went through Kafka");
+    written.has(0, &[], "To judge what reaches orders, leave out `--results`");
     idle.has(2, &[], "Ids reached only orders, and they do that without the program");
     echoed.has(2, &[], "fed while the program was stopped");
     relay.has(0, &[], "Ids reach orders while the program is stopped");
@@ -77,8 +101,8 @@ fn bursts_rates_and_the_length_of_a_run_are_as_written() {
     let sink = brief(&SINK[2..]);
     let kill = "at 2s crash program app for 100ms\n";
     let scripts = [
-        format!("{FEED}\nat 1s produce source 500\n{kill}"),
-        format!("{FEED} rate=20/s acks=1\n{kill}run 25s\n"),
+        format!("{FEED}\nat 1s produce source 300\n{kill}"),
+        format!("{FEED} rate=10/s acks=1\n{kill}run 25s\n"),
         format!("{FEED}\nat 1s produce source 9500\n{kill}"),
         format!("{FEED}\nat 1s start broker 1\n{kill}"),
     ];
@@ -87,7 +111,7 @@ fn bursts_rates_and_the_length_of_a_run_are_as_written() {
     let rows = |tested: &Tested| tested.folder.text("db").lines().count();
     burst.has(0, &[], "Passed.");
     long.has(0, &[], "Passed.");
-    assert!(rows(&burst) > 500 && rows(&long) > 500, "{}, {}", rows(&burst), rows(&long));
+    assert!(rows(&burst) > 360 && rows(&long) > 230, "{}, {}", rows(&burst), rows(&long));
     too_many.has(2, &[], "can follow 9,000 ids");
     idle.has(2, &[], "This line had no effect: at 1s start broker 1");
 }

@@ -46,6 +46,7 @@ fn run() {
     }
     let servers = env::var("KAFKA_BOOTSTRAP_SERVERS").expect("the tool sets it");
     fs::write(folder.join("servers"), servers).expect("there is room");
+    fs::write(folder.join("pid"), process::id().to_string()).expect("there is room");
     writeln!(io::stdout(), "<script>alert(1)</script>").expect("there is a log");
     let is_restart = folder.join("started").exists();
     append(folder.join("started"), "");

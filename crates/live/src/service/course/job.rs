@@ -23,9 +23,8 @@ impl Course<'_> {
         }
         let only_reads = done == 0 && !program.read.is_empty() && now.0 > ONLY_READING.0;
         let exit = driver.program.as_ref().and_then(|it| Some(it.exits.first()?.1.clone()));
-        if driver.program.as_ref().is_some_and(|it| {
-            it.life == Life::Down && (exit.is_some() || self.record.first_result.is_none())
-        }) {
+        let is_down = driver.program.as_ref().is_some_and(|it| it.life == Life::Down);
+        if is_down && exit.is_some() || driver.awaits_first_start() {
             // Nobody waits for the brokers.
             driver.skip(SKIP);
             self.ticked = driver.run().now();

@@ -31,7 +31,7 @@ impl Course<'_> {
         // A long batch may still be under way.
         let earlier = self.survey.ids.range(..self.backlog);
         self.progress(earlier.filter(|(_, it)| !it.results.is_empty()).count() as u64);
-        if !self.is_proven() && self.idle <= self.patience() {
+        if !self.is_proven() && self.seen_idle(driver) <= self.patience() {
             return Ok(());
         }
         if self.lacks_commit() {

@@ -1,7 +1,7 @@
 //! The course of a program that is fed, and runs until it is stopped.
 
 use super::{Course, Halt, Purpose, Step};
-use crate::driver::{Driver, Life};
+use crate::driver::Driver;
 use crate::service::commands::{FIRST_PROBE, Pace};
 use crate::service::survey::{Scope, Survey, Trace, inputs, lane};
 use highwater_protocol::{Micros, Time};
@@ -33,12 +33,7 @@ const SURVEY_PAUSE: Micros = Micros::from_millis(200);
 
 impl Course<'_> {
     pub(super) fn tick_service(&mut self, driver: &mut Driver) -> Result<(), Halt> {
-        let is_down = driver.program.as_ref().is_some_and(|it| it.life == Life::Down);
-        if is_down
-            && !driver.run().future().is_empty()
-            && self.step == Step::Starting
-            && self.exits == 0
-        {
+        if driver.awaits_first_start() && !driver.run().future().is_empty() {
             // Nobody waits for the brokers yet.
             driver.skip(Micros::from_millis(500));
         }
@@ -97,6 +92,11 @@ impl Course<'_> {
         }
         (self.survey, self.surveyed) = (new, now);
         self.next_survey = now + SURVEY_PAUSE.max(Micros(began.elapsed().as_micros() as u64 * 20));
+    }
+
+    /// How long there was no progress, up to the last survey. A slow machine takes few of them.
+    pub(super) fn seen_idle(&self, driver: &Driver) -> Micros {
+        Micros(self.idle.0.saturating_sub(driver.run().now().since(self.surveyed).0))
     }
 
     /// How many ids were handed out, to every input.
@@ -269,7 +269,7 @@ impl Course<'_> {
         let is_blocked = was_killed && self.survey.has_open_transaction;
         let board = self.commands.board();
         match board.unreadable.as_ref().filter(|_| board.reading.is_some()) {
-            _ if self.idle
+            _ if self.seen_idle(driver)
                 <= self.patience() + if is_blocked { TRANSACTION_END } else { Micros::ZERO } =>
             {
                 Ok(())
@@ -299,8 +299,7 @@ impl Course<'_> {
             Some(waits) if is_scenario || waits => self.lateness(driver) + self.latency() * 2,
             Some(_) => LATE_HEALTHY + self.latency() * 2,
         };
-        // Only what the last survey has seen counts.
-        if self.idle <= quiet + driver.run().now().since(self.surveyed) {
+        if self.seen_idle(driver) <= quiet {
             return Ok(());
         }
         self.record.awaited = waits.map(|_| self.idle);
