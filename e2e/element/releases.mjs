@@ -5,9 +5,12 @@ import { join } from "node:path";
 import { test } from "../harness.mjs";
 
 const RECORDS = join(import.meta.dirname, "../../releases");
-const scriptOf = (release) => join(RECORDS, release, "high-water.js.txt");
-const releases = readdirSync(RECORDS).filter((release) => existsSync(scriptOf(release)));
-assert.ok(releases.length > 0, "records are never removed");
+/** These records are older than the rule that a record has its script. */
+const EARLIER = ["d7591ff9", "0.2.0", "0.3.0", "0.4.0"];
+const scriptOf = (release) => (EARLIER.includes(release) ? join(import.meta.dirname, `earlier/${release}.js.txt`) : join(RECORDS, release, "high-water.js.txt"));
+const offered = (release) => (existsSync(join(RECORDS, release, "element.txt")) ? readFileSync(join(RECORDS, release, "element.txt"), "utf8").split("\n") : []);
+const releases = readdirSync(RECORDS).filter((release) => offered(release).includes("element high-water"));
+assert.ok(releases.length > EARLIER.length, "records are never removed");
 
 const CALM = "topic orders replicas=[1,2,3]\nproducer web acks=1 rate=100/s\nat 5s pause brokers 2..3 for 2s\nrun 30s\n";
 const LOSS = `${CALM}at 6s crash broker 1\n`;
@@ -20,37 +23,63 @@ function publish(site, release, body) {
   return site.put("book.html", `<!doctype html>${head}<body>${body}`);
 }
 
-for (const release of releases) {
-  test(`the script of ${release} runs its figures on today's engine`, async ({ page, site }) => {
-    const figures = [
-      figure("plain", "", LOSS),
-      figure("button", 'show="verdict stage" at="6s" button="crash broker 1"', CALM),
-      figure("slider", 'show="verdict stage" slider="web acks=1,all"', LOSS),
-      figure("both", 'side-by-side="web acks=1,all"', LOSS),
-      figure("after", 'before="#plain pre"', LOSS.replace("acks=1", "acks=all")),
-      figure("wrong", "", "topik orders\n"),
-    ];
-    await page.goto(publish(site, release, figures.join("")));
-    const shows = async (id, part, hasText) => {
-      await page.locator(`high-water#${id}`).evaluate((element) => element.scrollIntoView());
-      await page.locator(`high-water#${id}`).locator(part, { hasText }).first().waitFor();
-    };
-    await shows("plain", "#verdict", LOST);
-    for (const part of ["#stage text", "#chart text"]) await shows("plain", part, "99 lost");
-    assert.match(await page.locator("#plain a").getAttribute("href"), /#d1:/);
-    await page.locator("#plain").evaluate((element) => element.set("web", "acks", "all"));
-    await shows("plain", "#verdict", "No acknowledged record was lost");
+/** Opens a figure with a release's script. Gives it, and a function that waits for a part of it. */
+async function open({ page, site }, release, attributes, script) {
+  await page.goto(publish(site, release, `<pre id="earlier" hidden>${LOSS}</pre>${figure("own", attributes, script)}`));
+  const own = page.locator("high-water#own");
+  return [own, (part, hasText) => own.locator(part, { hasText }).first().waitFor()];
+}
 
-    await shows("button", "#stage svg");
-    await page.getByRole("button", { name: "crash broker 1" }).click();
-    await shows("button", "#verdict", LOST);
-    await shows("slider", "#verdict", LOST);
-    await page.getByRole("radio", { name: "all" }).check();
-    await shows("slider", "#verdict", "No acknowledged record was lost");
-    await shows("both", "#panes > :last-child #stage svg");
-    await shows("after", "#compared", "acks");
-    await shows("wrong", "#verdict", "no statement begins with topik");
-  });
+/** By the attribute that a release must have. Each gets a function that opens a figure. */
+const USES = {
+  async show(open) {
+    const [own, shows] = await open("", LOSS);
+    await shows("#verdict", LOST);
+    await shows("#chart text", "99 lost");
+    await shows("#stage", /broker 2/i);
+    assert.match(await own.locator("a").getAttribute("href"), /#d1:/);
+    // Up to 0.2.0, the logs are bars in colours of the engine.
+    for (const bar of await own.locator("#stage i").all()) assert.match(await bar.evaluate((it) => getComputedStyle(it).backgroundImage), /gradient/);
+    await own.evaluate((element) => element.set("web", "acks", "all"));
+    await shows("#verdict", "No acknowledged record was lost");
+    const [, says] = await open("", "topik orders\n");
+    await says("#verdict", "no statement begins with topik");
+  },
+  async before(open) {
+    const [, shows] = await open('before="#earlier"', LOSS.replace("acks=1", "acks=all"));
+    await shows("#compared", "acks");
+  },
+  async parts(open) {
+    const [, shows] = await open('parts="roles lost"', LOSS);
+    await shows("#stage text", "99 lost");
+    const [, says] = await open('parts="zookeeper"', LOSS);
+    await says("#verdict", "no part zookeeper");
+  },
+  async button(open) {
+    const [own, shows] = await open('show="verdict stage" at="6s" button="crash broker 1"', CALM);
+    await shows("#stage svg");
+    await own.getByRole("button", { name: "crash broker 1" }).click();
+    await shows("#verdict", LOST);
+  },
+  async slider(open) {
+    const [own, shows] = await open('show="verdict stage" slider="web acks=1,all"', LOSS);
+    await shows("#verdict", LOST);
+    await shows("#bar", "acks");
+    // A range in 0.4.0, and radio buttons since.
+    await own.locator("#bar input").first().press("ArrowRight");
+    await shows("#verdict", "No acknowledged record was lost");
+  },
+  async "side-by-side"(open) {
+    const [, shows] = await open('side-by-side="web acks=1,all"', LOSS);
+    await shows("#panes > :last-child > b", "acks=all");
+    await shows("#panes > :last-child #stage svg");
+  },
+};
+
+for (const release of releases) {
+  for (const [attribute, use] of Object.entries(USES).filter(([name]) => offered(release).includes(`attribute ${name}`))) {
+    test(`the script of ${release} runs a figure with ${attribute} on today's engine`, (tools) => use((...figure) => open(tools, release, ...figure)));
+  }
 
   test(`on a page in Chinese, the script of ${release} still tells the result`, async ({ context, site }) => {
     const visitor = await context.browser().newContext();
@@ -58,7 +87,7 @@ for (const release of releases) {
     page.on("console", (message) => message.type() === "warning" && warnings.push(message.text()));
     await page.goto(publish(site, release, figure("plain", 'lang="zh-CN"', LOSS)));
     const verdict = await page.locator("#verdict b", { hasText: "99" }).innerText();
-    // The script of 0.5.0 fetches no language.
+    // The scripts up to 0.5.0 fetch no language.
     assert.equal(warnings.length, verdict === LOST ? 1 : 0);
     await visitor.close();
   });

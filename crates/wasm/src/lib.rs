@@ -26,6 +26,7 @@ pub mod options;
 #[cfg(not(feature = "schema"))]
 mod options;
 mod refusal;
+mod released;
 #[cfg(feature = "tools")]
 mod searching;
 #[cfg(feature = "tools")]

@@ -302,7 +302,7 @@ pub struct SvgOptions {
     /// Which charts; by default those that suit the run.
     panels: Vec<Panel>,
     /// Prefix of the ids in the picture. Each picture of a page needs its own.
-    id: Option<String>,
+    pub(crate) id: Option<String>,
 }
 
 impl SvgOptions {

@@ -8,7 +8,7 @@ use crate::options::{
     PartitionOptions, ProgressReport, Reading, SvgOptions, View, language, partition,
 };
 use crate::refusal::Refusal;
-use crate::{argument, to_js};
+use crate::{argument, released, to_js};
 use highwater_chart::{
     Account, Cache, Extras, Figure, Flow, Ghost, Options, Parts, Picture, Selection, SpaceTime,
     Theme, first_partition, readout, svg,
@@ -139,6 +139,7 @@ impl Simulation {
             options.parts.as_deref().map_or(Ok(Parts::ALL), |it| Parts::parse(it, Lang::En));
         let (is_whole, parts) = (options.all_partitions, parts.map_err(Refusal::option)?);
         let charts_all = is_whole || options.partition.is_none();
+        let is_for_element = options.id.as_deref() == Some(released::ELEMENT_ID);
         let (picture_options, theme) = options.resolve(&self.run)?;
         if view == View::Cluster {
             return Ok(self.cluster((time, is_whole, parts), &picture_options, theme)?);
@@ -163,7 +164,8 @@ impl Simulation {
         let extras = Extras { has_clock, ghost, is_whole: charts_all, ..Extras::default() };
         let picture =
             Picture::with_extras((&self.run, account), &picture_options, &mut self.cache, extras);
-        Ok(svg::render(&picture, theme))
+        let drawn = svg::render(&picture, theme);
+        Ok(if is_for_element { released::with_colours_of_logs(&drawn) } else { drawn })
     }
 }
 

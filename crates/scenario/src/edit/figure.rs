@@ -2,6 +2,8 @@
 //!
 //! A script's `expect` lines are about the script as it is written, so a changed one has none.
 
+mod lead_in;
+
 use super::control::{Place, places};
 use super::replacement::{replace, without_line};
 use super::{insert_action, set_end, set_on, set_on_cluster, set_on_consumer};
@@ -15,6 +17,8 @@ use highwater_words::texts;
 /// an action, as in `pause broker 3 for 2s,4s`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
+    /// The setting; `None` for an action.
+    pub key: Option<String>,
     pub values: Vec<String>,
     /// The setting or the action with each value.
     pub headings: Vec<String>,
@@ -58,7 +62,8 @@ pub fn choose(text: &str, choice: &str, lang: Lang) -> Result<Choice, String> {
         scripts.push(checked(&changed, &heading, lang)?);
         headings.push(heading);
     }
-    Ok(Choice { values, headings, scripts, written })
+    let key = setting.filter(|_| is_setting).map(|(_, key)| key.to_owned());
+    Ok(Choice { key, values, headings, scripts, written })
 }
 
 /// Puts a value after these words, in the first action that has them. One `for 0s` is left out.
