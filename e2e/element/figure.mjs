@@ -183,7 +183,7 @@ test("several share one download, fit narrow columns, and rest off screen", asyn
     assert.deepEqual(await figure.locator("#stage, #chart").evaluateAll(illegible), [], `in ${width}`);
   }
   await fitsAcross(page);
-  assert.equal(loaded.filter((name) => name.endsWith(".wasm")).length, 1);
+  assert.equal(loaded.filter((name) => name.includes(".wasm?v=")).length, 1);
   // The first figure plays, and is out of view.
   const time = () => figures.first().evaluate((e) => e.shadowRoot.querySelector("input").value);
   await figures.first().evaluate((figure) => figure.play());

@@ -17,7 +17,7 @@ const told = (figure) => figure.locator("#verdict b", { hasText: "99 acknowledge
 
 test("a figure that waits loads nothing until it is clicked", async ({ page, site, context }) => {
   const loaded = [];
-  context.on("request", (request) => loaded.push(request.url().split("/").at(-1)));
+  context.on("request", (request) => loaded.push(new URL(request.url()).pathname.split("/").at(-1)));
   await page.goto(publish(site, `${FENCE}<script></script><p><high-water loading="click"></high-water></p><p>${IMAGE}</p><div class="listingblock">${FENCE}</div><div class="hw-click">${IMAGE}</div>`));
   const [first, second] = [0, 1].map((index) => page.locator("high-water").nth(index));
   for (const figure of [first, second]) await figure.getByRole("button", { name: "Run this figure" }).waitFor();
@@ -63,7 +63,7 @@ test("after a download that failed, the picture stays and the button tries again
   // The browser reports the failure on the console, so this page has a context of its own.
   const visitor = await context.browser().newContext();
   const page = await visitor.newPage();
-  await page.route("**/*.wasm", (route) => route.abort(), { times: 1 });
+  await page.route("**/*.wasm?v=*", (route) => route.abort(), { times: 1 });
   await page.goto(publish(site, WAITING));
   await page.getByRole("button").click();
   await page.getByRole("button", { name: "Try again" }).waitFor();
@@ -129,7 +129,7 @@ test("the button stands beside the chart that is the slider", async ({ page, sit
 test("a plain block rests at its loss, with a short answer and both charts, in the room that it kept", async ({ page, site }) => {
   let allow;
   const allowed = new Promise((resolve) => (allow = resolve));
-  await page.route("**/*.wasm", (route) => allowed.then(() => route.continue()));
+  await page.route("**/*.wasm?v=*", (route) => allowed.then(() => route.continue()));
   await page.goto(publish(site, FENCE));
   const figure = page.locator("high-water");
   const { height } = await figure.boundingBox();

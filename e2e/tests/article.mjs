@@ -44,7 +44,7 @@ test("the first screen leads to the article, whose controls do what its text say
   await shows(minimum, "failed writes: 2");
 
   const one = await figure(page, "the-puzzle-solved");
-  assert.equal(loaded.filter((address) => address.endsWith("highwater_figure_bg.wasm")).length, 1);
+  assert.equal(loaded.filter((address) => address.includes("highwater_figure_bg.wasm?v=")).length, 1);
 
   await page.goto(await find.linkOf(one).getAttribute("href"));
   await page.locator(by("verdict"), { hasText: "2 acknowledged records were lost." }).waitFor();
@@ -85,7 +85,7 @@ for (const [name, width] of [[PAGES[0], 1366], [PAGES[1], 360]]) {
   test(`no figure changes its height in ${width} px, and an early click counts`, async ({ page, url }) => {
     await page.setViewportSize({ width, height: 800 });
     const held = [];
-    for (const pattern of ["**/high-water.js", "**/*.wasm"]) {
+    for (const pattern of ["**/high-water.js", "**/*.wasm?v=*"]) {
       const allowed = new Promise((resolve) => held.push(resolve));
       await page.route(pattern, (route) => allowed.then(() => route.continue()));
     }

@@ -2,6 +2,8 @@
 // A release of the page has these files, and so has the package for JavaScript:
 //   node web/js/figure.mjs FOLDER PROFILE
 import { build } from "esbuild";
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { optimise } from "./optimise.mjs";
@@ -14,6 +16,24 @@ const NAME = "highwater_figure";
 export const compileFigure = (profile) => compile("the figure", profile, ["--lib"]);
 
 /**
+ * Gives the engine's files a version in their addresses, so that no cache answers with those of another build.
+ * Returns a plugin that does the same in the element's script.
+ * @param {string} folder
+ * @returns {import("esbuild").Plugin}
+ */
+function addVersion(folder) {
+  const hash = createHash("sha256");
+  for (const name of readdirSync(folder).sort()) if (name.startsWith(NAME)) hash.update(readFileSync(join(folder, name)));
+  const query = `?v=${hash.digest("hex").slice(0, 16)}`;
+  const [path, module] = [join(folder, `${NAME}.js`), `${NAME}_bg.wasm`];
+  const source = readFileSync(path, "utf8");
+  if (!source.includes(`'${module}'`)) throw new Error(`${path} doesn't name ${module}`);
+  writeFileSync(path, source.replace(`'${module}'`, `'${module}${query}'`));
+  const filter = new RegExp(`^\\./${NAME}`);
+  return { name: "version", setup: ({ onResolve }) => onResolve({ filter }, ({ path }) => ({ path: path + query, external: true })) };
+}
+
+/**
  * @param {string} folder
  * @param {string} profile
  * @param {Awaited<ReturnType<typeof compile>>} compiled
@@ -22,8 +42,8 @@ export async function addFigure(folder, profile, { module, texts }) {
   await bind(module("highwater_wasm"), folder, NAME);
   await optimise(join(folder, `${NAME}_bg.wasm`), profile);
   addFigureTexts(join(folder, `${NAME}_`), texts);
-  const entryPoints = ["crates/wasm/element/high-water.js"];
-  await build({ entryPoints, outdir: folder, bundle: true, external: ["./highwater_*"], format: "esm", minify: true, charset: "utf8", logLevel: "warning" });
+  const [entryPoints, plugins] = [["crates/wasm/element/high-water.js"], [addVersion(folder)]];
+  await build({ entryPoints, plugins, outdir: folder, bundle: true, external: ["./highwater_*"], format: "esm", minify: true, charset: "utf8", logLevel: "warning" });
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -7,6 +7,7 @@ import { labels, prefersStill } from "./surroundings.js";
  * @typedef {{ headings: string[], scripts: string[], written: number }} Choice
  * @typedef {object} Engine The calls of crates/wasm/src/figure.rs.
  * @property {(script: string, choice: string, lang?: string) => Choice} figureChoice
+ * @property {(script: string, choice: string, time: number) => boolean} [figureIsLeadIn] Earlier engines lack it.
  * @property {(script: string, actions: string, time: number, end: number, lang?: string) => string} figurePress
  * @typedef {HTMLElement & { load(script: string, time: number): Promise<void>, play(): void, pause(): void, seek(time: number): void }} Figure
  * @typedef {object} Start The figure as its author wrote it. Times are in microseconds.
@@ -38,6 +39,8 @@ export class Control {
   bar = Object.assign(make("div", ""), { id: "bar" });
   /** The script that the figure is to show; empty until the engine is there. */
   script = "";
+  /** Whether `at` lies before the figure's point, so that it plays from there to its end. */
+  isLeadIn = false;
 
   #figure;
   #begin;
@@ -77,6 +80,7 @@ export class Control {
     const { scripts, written } = choice === null ? { scripts: [script], written: 0 } : engine.figureChoice(script, choice, lang);
     if (choice !== null && !this.#values.some(({ checked }) => checked)) this.#values[written].checked = true;
     [this.#start, this.#scripts] = [start, scripts];
+    this.isLeadIn = this.#leadsIn(start);
     this.script = this.#chosen;
   }
 
@@ -90,7 +94,7 @@ export class Control {
     const hasPlayed = this.#clock.isPlaying && this.#clock.time >= clock.end && !clock.isPlaying;
     this.#clock = clock;
     // By the end of a run, its point has often passed.
-    if (hasPlayed && this.#start && !this.#figure.matches("[button],[autoplay]")) this.#show(this.script, this.#start.time);
+    if (hasPlayed && this.#start && !this.isLeadIn && !this.#figure.matches("[button],[autoplay]")) this.#show(this.script, this.#start.time);
     this.#again.textContent ||= words.again;
     this.#again.disabled = this.script === this.#chosen;
     if (!clock.isPlaying && this.bar.matches(":focus-within")) this.#said.textContent = describe();
@@ -108,6 +112,13 @@ export class Control {
       { threshold: MOSTLY },
     );
     this.#watcher.observe(this.#figure);
+  }
+
+  /** @param {Start} start */
+  #leadsIn({ engine, script, time, end }) {
+    const choice = this.#figure.getAttribute("slider") ?? this.#figure.getAttribute("side-by-side");
+    if (!choice?.includes("=") || !this.#figure.hasAttribute("at") || time >= end) return false;
+    return this.#figure.hasAttribute("autoplay") || Boolean(engine.figureIsLeadIn?.(script, choice, Math.round(time)));
   }
 
   get #chosen() {
@@ -144,10 +155,7 @@ export class Control {
       const time = goesOn ? Math.round(this.#clock.time / 1e3) * 1e3 : start.time;
       const end = Math.max(time + start.end - start.time, goesOn ? this.#clock.end : 0);
       const script = start.engine.figurePress(goesOn ? this.script : this.#chosen, actions, time, end, start.lang);
-      await this.#show(script, time);
-      if (script !== this.script) return;
-      if (prefersStill()) this.#figure.seek(Infinity);
-      else this.#figure.play();
+      await this.#play(script, time);
     };
     this.bar.append(button, this.#again);
   }
@@ -168,7 +176,8 @@ export class Control {
     });
     group.onchange = async () => {
       const start = await this.#ready(name, text);
-      if (start) await this.#show(this.#chosen, this.#instantAfterChange(start));
+      if (!start) return;
+      await (this.isLeadIn ? this.#play(this.#chosen, start.time) : this.#show(this.#chosen, this.#instantAfterChange(start)));
     };
     this.bar.append(name, group);
   }
@@ -191,6 +200,18 @@ export class Control {
   #show(script, time) {
     this.script = script;
     return this.#figure.load(script, time);
+  }
+
+  /**
+   * A reader who prefers less motion sees the end at once.
+   * @param {string} script
+   * @param {number} time
+   */
+  async #play(script, time) {
+    await this.#show(script, time);
+    if (script !== this.script) return;
+    if (prefersStill()) this.#figure.seek(Infinity);
+    else this.#figure.play();
   }
 
   #startAgain() {

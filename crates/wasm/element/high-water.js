@@ -5,25 +5,12 @@
 
 import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
 import { Control, CONTROL_STYLE } from "./control.js";
+import { engine } from "./engine.js";
 import { loadLanguage } from "./languages.js";
 import { adoptPicture, awaitsHydration, beside, blockAround, blockOf, FENCES, figureIn, make, scriptIn } from "./markup.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
 import { fill, labels, playground, prefersStill } from "./surroundings.js";
 import { share, TIMELINE_STYLE } from "./timeline.js";
-
-let loading;
-// Some sites have only the package's own module beside this script.
-const engine = () =>
-  (loading ??= import("./highwater_figure.js")
-    .catch(() => import("./highwater_wasm.js"))
-    .then(async (module) => {
-      await module.default();
-      return module;
-    })
-    .catch((error) => {
-      loading = undefined;
-      throw error;
-    }));
 
 /** Real time to play a whole run, and between two of its pictures. */
 const PLAYED_MS = 15_000;
@@ -180,7 +167,7 @@ class HighWater extends HTMLElement {
     }
     this.#end = this.#run.progress.now_us;
     this.#time = Math.min(time === Infinity && this.#hasTimeline ? (this.#choose() ?? time) : time, this.#end);
-    this.#rests = time === Infinity || (this.#hasControl && !this.#playsFromStart && time === this.#start());
+    this.#rests = time === Infinity || (this.#hasControl && !this.#playsFromStart && !this.#control?.isLeadIn && time === this.#start());
     this.#link = this.#engine.encodeLink(script, { before: this.#before });
     this.#draw();
     this.#tell("ready");
@@ -198,7 +185,7 @@ class HighWater extends HTMLElement {
 
   play() {
     if (this.#button) return void this.#begin().then(() => this.#run && this.play());
-    if (this.#rests || this.#time >= this.#end) this.#time = 0;
+    if (this.#rests || this.#time >= this.#end) this.#time = this.#control?.isLeadIn ? this.#start() : 0;
     this.#playing = true;
     this.#next(performance.now());
   }
