@@ -1,5 +1,6 @@
 //! The attributes of a `<high-water>`, and the mistakes in them that a browser would ignore.
 
+use highwater_chart::Parts;
 use highwater_protocol::Time;
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{Lang, nearest};
@@ -7,11 +8,16 @@ use highwater_words::texts;
 
 const OWN: &str = "at autoplay before button label lang loading partition parts playground show \
                    side-by-side slider speed still theme";
-/// Usual ones of HTML and JSX.
-const COMMON: &str = "alt class classname dir hidden id inert key markdown ref role slot style \
-                      tabindex title translate";
+/// HTML's global attributes, which every element can have.
+const HTML: &str = "accesskey anchor autocapitalize autocorrect autofocus class contenteditable \
+                    dir draggable elementtiming enterkeyhint exportparts headingoffset \
+                    headingreset hidden id inert inputmode is itemid itemprop itemref itemscope \
+                    itemtype nonce part popover role slot spellcheck style tabindex title \
+                    translate virtualkeyboardpolicy writingsuggestions";
+/// Usual ones of JSX and Markdown.
+const COMMON: &str = "alt classname key markdown ref";
 /// How further ones begin, also those of Vue.
-const PREFIXES: [&str; 7] = ["aria-", "data-", "on", "v-", ":", "@", "{"];
+const PREFIXES: [&str; 8] = ["aria-", "data-", "on", "xml", "v-", ":", "@", "{"];
 const SHOWN: &str = "verdict stage cluster controls timeline actions overview controllers leaders \
                      leader_count replicas isr offsets groups producers";
 /// The attributes whose values are words from a list.
@@ -72,8 +78,13 @@ impl Element {
         let mut found = Vec::new();
         for (name, value) in &self.0 {
             let is_common = is_in(COMMON, name) || PREFIXES.iter().any(|it| name.starts_with(it));
-            if !is_in(OWN, name) && !is_common {
+            if !is_in(OWN, name) && !is_in(HTML, name) && !is_common {
                 found.push(mistake(x.no_attribute(name), name, OWN));
+            }
+            // HTML has `part`, but with the names of our parts it is probably a slip.
+            if name == "part" && !value.is_empty() && Parts::parse(value, lang).is_ok() {
+                let (what, help) = (x.no_attribute(name), x.meant("parts"));
+                found.push(Mistake { what, help, is_certain: false });
             }
             if name == "lang" && Lang::from_tag(value).is_none() {
                 let (what, help) = (x.no_value(name, value), x.known("en, zh-Hans, zh-Hant"));
@@ -123,6 +134,20 @@ mod tests {
         let element = Element::new(line);
         assert_eq!((element.get("at"), element.get("show")), (Some("1s"), Some("stage, isr")));
         assert!(element.mistakes(Lang::En).is_empty());
+    }
+
+    #[test]
+    fn a_global_attribute_of_html_is_never_an_error() {
+        let mistakes =
+            |text: &str| Element::new(&format!("<high-water {text}>")).mistakes(Lang::En);
+        for text in ["part=figure", "exportparts=a", "is=a", "popover", "autofocus", "xml:lang=de"]
+        {
+            assert!(mistakes(text).is_empty(), "{text}");
+        }
+        for (text, is_certain) in [("part='isr lost'", false), ("prats=isr", true)] {
+            let found = Vec::from_iter(mistakes(text).iter().map(|it| it.is_certain));
+            assert_eq!(found, [is_certain], "{text}");
+        }
     }
 
     #[test]

@@ -1,5 +1,5 @@
 //! The still picture of a figure: what the element shows when it comes to rest, with the value that
-//! its slider begins at.
+//! its slider begins at. A figure that plays is drawn at its end.
 
 use super::element::Element;
 use crate::render::covered::severity;
@@ -17,6 +17,13 @@ impl Element {
     /// Whether it has neither chosen parts nor a control.
     pub fn is_plain(&self) -> bool {
         !self.has_any(&["parts", "button", "slider", "side-by-side"])
+    }
+
+    /// Whether `at` is where the figure begins to play.
+    fn plays(&self, text: &str) -> bool {
+        let choice = self.get("slider").and_then(|choice| choose(text, choice, Lang::En).ok());
+        let is_lead_in = choice.zip(self.time("at")).is_some_and(|(it, at)| it.is_lead_in(at));
+        is_lead_in || !self.is_plain() && self.has_any(&["button", "autoplay"])
     }
 
     /// Refuses the values that the element would ignore.
@@ -62,6 +69,7 @@ impl Element {
         [language, lang]: [Lang; 2],
     ) -> Result<(String, String), String> {
         let (mut panes, mut sentences) = (Vec::new(), Vec::new());
+        let plays = self.plays(text);
         for (heading, script) in self.scripts(text, run.now(), lang)? {
             let changed = (script != text).then(|| ran(&script));
             let (plan, run) = changed.as_ref().map_or((plan, run), |(plan, run)| (plan, run));
@@ -76,7 +84,6 @@ impl Element {
                 answer.clear();
             }
             let figure = self.figure(run, [language, lang])?;
-            let plays = !self.is_plain() && self.has_any(&["button", "autoplay"]);
             let time = self.time("still").or(plays.then_some(run.now())).or(self.time("at"));
             let time = time.unwrap_or_else(|| figure.telling(run));
             let severity = severity(verdict.assessment.tone());

@@ -132,6 +132,15 @@ fn each_value_of_a_choice_gives_another_picture_at_once() {
 }
 
 #[test]
+fn each_slider_of_the_article_rests_at_its_point() {
+    for section in sections("README.md") {
+        let Some(choice) = section.attribute("slider") else { continue };
+        let chosen = choose(&section.script, choice, Lang::En).expect("it fits the script");
+        assert!(!chosen.is_lead_in(section.start()), "{}", section.name);
+    }
+}
+
+#[test]
 fn the_article_has_the_same_figures_in_each_language() {
     let figures = |sections: &Vec<Section>| -> Vec<String> {
         let unlabelled =
