@@ -226,6 +226,9 @@ page-reset-to-preset = Restore
 
 page-link-bad = Can't open this link: { $reason }
 page-link-bad-help = You see an example instead. Ask for the link again, or choose another example.
+page-link-bad-kept = Your script is unchanged. Ask for the link again.
+page-link-no-earlier = This link's earlier run can't be read: { $reason }
+page-link-no-earlier-help = You see the link's script without the comparison. Ask for the link again.
 
 ## Page: empty script
 

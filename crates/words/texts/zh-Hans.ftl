@@ -202,6 +202,9 @@ page-reset-to-preset = 还原
 
 page-link-bad = 无法打开此链接：{ $reason }
 page-link-bad-help = 现在显示的是一个示例。请重新索取链接，或选择其他示例。
+page-link-bad-kept = 你的脚本没有改动。请重新索取链接。
+page-link-no-earlier = 无法读取此链接中之前的那次运行：{ $reason }
+page-link-no-earlier-help = 现在显示的是链接中的脚本，但没有对比。请重新索取链接。
 
 ## Page: empty script
 

@@ -202,6 +202,9 @@ page-reset-to-preset = 還原
 
 page-link-bad = 無法開啟此連結：{ $reason }
 page-link-bad-help = 現在顯示的是一個範例。請重新索取連結，或選擇其他範例。
+page-link-bad-kept = 你的腳本沒有變動。請重新索取連結。
+page-link-no-earlier = 無法讀取此連結中之前的那次執行：{ $reason }
+page-link-no-earlier-help = 現在顯示的是連結中的腳本，但沒有比較。請重新索取連結。
 
 ## Page: empty script
 

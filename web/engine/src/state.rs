@@ -46,7 +46,7 @@ use crate::i18n::{self, Lang, Texts};
 use crate::library;
 use crate::msg::{Desk, Effect, FlowShown, Msg, Overlay, SPEED_ONE, SPEEDS, Share, Tab, Theme};
 use crate::shared::Shared;
-use crate::view::{Appearance, Asked, Filter, Note, Refused, Zoom};
+use crate::view::{Appearance, Asked, Filter, Instead, Note, Refused, Zoom};
 use crate::wire::Opening;
 use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::link::Window;
@@ -81,8 +81,8 @@ pub struct State {
     pub edited: bool,
     /// Whether each example has a page beside the playground.
     has_pages: bool,
-    /// Why the link that the page was opened with could not be read.
-    pub bad_link: Option<String>,
+    /// Why the link that the page was opened with could not be read, and what it shows.
+    pub bad_link: Option<(String, Instead)>,
     pub job: Option<Job>,
     past: crate::engine::Past,
     /// What there is to do, in turn.

@@ -15,7 +15,7 @@ use crate::msg::{Desk, Msg, Overlay, Tab};
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_measure, use_page, use_root};
 use crate::text::figures::coarse_instant;
-use crate::view::{Appearance, Page, ShownRun};
+use crate::view::{Appearance, Instead, Page, ShownRun};
 use highwater_protocol::Time;
 use yew::prelude::*;
 
@@ -227,12 +227,17 @@ impl Layout<'_> {
 
     fn banners(&self) -> Html {
         let (page, x) = (self.page, self.x);
+        let bad_link =
+            page.bad_link.as_ref().zip(page.instead).map(|(why, instead)| match instead {
+                Instead::Example => (x.link_bad(why), x.link_bad_help),
+                Instead::Unchanged => (x.link_bad(why), x.link_bad_kept),
+                Instead::ScriptAlone => (x.link_no_earlier(why), x.link_no_earlier_help),
+            });
         html! {
             <>
-                if let Some(why) = &page.bad_link {
+                if let Some((what, help)) = bad_link {
                     <div class="panel banner" role="alert" data-testid="bad-link">
-                        <span>{ x.link_bad(why) }{ " " }
-                            <span class="muted">{ x.link_bad_help }</span></span>
+                        <span>{ what }{ " " }<span class="muted">{ help }</span></span>
                     </div>
                 }
                 if page.stale {

@@ -191,9 +191,34 @@ impl Done {
         self.linked().position(|linked| linked == *place)
     }
 
-    /// The event with this number in a link; `None` if there are fewer.
-    pub fn asked_at(&self, number: usize) -> Option<Asked> {
-        self.linked().nth(number).map(Asked::Place)
+    /// The event with this number in a link; `None` if there are fewer. Another version may have
+    /// counted other events, so one at the link's instant comes before one that doesn't fit it.
+    pub fn asked_at(
+        &self,
+        number: usize,
+        time: Option<Time>,
+        partition: PartitionId,
+    ) -> Option<Asked> {
+        let numbered = self.linked().nth(number);
+        let time = time.filter(|time| !numbered.is_some_and(|place| self.fits(place, *time)));
+        let then = self.linked().enumerate().filter(|(_, place)| {
+            let subject = &self.subjects()[*place];
+            Some(subject.time) == time && concerns(subject, Some(partition))
+        });
+        let nearest = then.min_by_key(|(own, _)| own.abs_diff(number));
+        nearest.map(|(_, place)| place).or(numbered).map(Asked::Place)
+    }
+
+    /// Whether a reader gets to this event at an instant: while it lasts, or from a fact then.
+    fn fits(&self, place: usize, time: Time) -> bool {
+        let subject = &self.subjects()[place];
+        let (from, to) = subject.interval();
+        let is_way_in = |fact: FactId| {
+            let is_then = self.instant_of(fact) == Some(time);
+            is_then && self.subjects().iter().all(|other| other.fact != Some(fact))
+        };
+        (from..=to).contains(&time)
+            || self.explanation(place).reasons.iter().filter_map(|it| it.fact).any(is_way_in)
     }
 
     /// The places of all events, in the order in which links number them. The kinds that version

@@ -3,6 +3,7 @@
 use super::{State, Work};
 use crate::engine::{self, Contrasted, Done, Job, Script};
 use crate::shared::Shared;
+use crate::view::Instead;
 use highwater_scenario::link;
 use highwater_scenario::secrets::mask;
 
@@ -57,10 +58,7 @@ impl State {
                 self.before.link = link::encode_before(&mask(&text));
                 self.soon(Work::RunEarlier);
             }
-            Some(Err(why)) => {
-                let t = highwater_words::diff(self.lang);
-                self.bad_link = Some(t.unreadable(&why.message(self.lang)));
-            }
+            Some(Err(why)) => self.bad_link = Some((why.message(self.lang), Instead::ScriptAlone)),
             None => {}
         }
     }

@@ -7,6 +7,7 @@ use crate::engine::{self, Done, Script};
 use crate::library::Library;
 use crate::msg::{Desk, Effect, Overlay, Tab};
 use crate::shared::Shared;
+use crate::view::Instead;
 use highwater_protocol::Time;
 use highwater_scenario::link::{self, Link, Window};
 use highwater_scenario::presets::menu;
@@ -137,7 +138,7 @@ impl State {
         let first = arrival.time.or(arrival.window.map(within)).unwrap_or(done.interesting);
         let is_open =
             !stays && !arrival.is_linked && arrival.why.is_none() && arrival.window.is_none();
-        let linked = arrival.why.and_then(|place| done.asked_at(place));
+        let linked = arrival.why.and_then(|it| done.asked_at(it, arrival.time, self.partition));
         (self.done, self.inquiry) = (Some(done), None);
         self.contrast();
         self.list_events();
@@ -284,10 +285,12 @@ impl State {
                 self.open_linked_sweep(fragment);
             }
             Err(why) => {
-                if self.text.is_empty() {
+                let instead =
+                    if self.text.is_empty() { Instead::Example } else { Instead::Unchanged };
+                if instead == Instead::Example {
                     self.load_preset(engine::first_preset().id);
                 }
-                self.bad_link = Some(why.message(self.lang));
+                self.bad_link = Some((why.message(self.lang), instead));
             }
         }
     }

@@ -8,6 +8,16 @@ use crate::msg::{Desk, Overlay, Tab, Theme};
 use highwater_protocol::{PartitionId, Time};
 use serde::{Deserialize, Serialize};
 
+/// What the page shows if it can't read all of a link.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Instead {
+    Example,
+    /// The script that it had before.
+    Unchanged,
+    /// The link's script, without its earlier run.
+    ScriptAlone,
+}
+
 /// How the page looks and listens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Appearance {
@@ -40,6 +50,8 @@ pub struct Page {
     pub refused: Option<Refused>,
     /// Why the link that the page was opened with can't be read.
     pub bad_link: Option<String>,
+    /// What that means for what is shown.
+    pub instead: Option<Instead>,
     /// Whether what is shown comes from an earlier text.
     pub stale: bool,
     /// Whether the script is empty, and nothing else is shown.
