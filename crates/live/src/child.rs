@@ -29,11 +29,11 @@ use tokio::time::{Instant, sleep, sleep_until};
 #[cfg(unix)]
 use unix::was_terminated;
 #[cfg(unix)]
-pub use unix::{Group, Signals};
+pub use unix::{Group, Signals, shell};
 #[cfg(windows)]
 use windows::was_terminated;
 #[cfg(windows)]
-pub use windows::{Group, Signals};
+pub use windows::{Group, Signals, shell};
 
 /// How long a program gets to end before it is killed, as with `docker stop`.
 const GRACE: Duration = Duration::from_secs(10);

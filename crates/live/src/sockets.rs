@@ -1,5 +1,7 @@
 //! A port for each broker, and the program's connections to them.
 
+mod probe;
+
 use crate::Error;
 use crate::driver::{Event, Events};
 use crate::local;
@@ -9,7 +11,7 @@ use highwater_sim::Schedule;
 use highwater_wire::{Closing, frame_length};
 use std::collections::BTreeMap;
 use std::io;
-use std::net::{self, Ipv6Addr, SocketAddr};
+use std::net::{self, SocketAddr};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
@@ -38,6 +40,7 @@ pub fn listen(schedule: &Schedule, first: Option<u16>) -> Result<Vec<Broker>, Er
         let port = first.map_or(Some(0), |first| first.checked_add(index));
         let help = "each broker needs a port, so choose a lower one";
         let port = port.ok_or_else(|| Error::new("there is no port after 65535", help))?;
+        probe::refuse_if_taken(port)?;
         let (address, listener) = local::listen(&[port])?;
         Ok(Broker { id, address, listener })
     };
@@ -50,16 +53,13 @@ pub fn listen_at(
     schedule: &Schedule,
     wanted: &BTreeMap<NodeId, u16>,
 ) -> Result<(Vec<Broker>, Vec<u16>), Error> {
+    let listen = |port| probe::refuse_if_taken(port).and_then(|()| local::listen(&[port])).ok();
     // These come first, so that no other broker gets one of them by chance.
-    let bound = wanted.iter().filter_map(|(id, port)| Some((*id, local::listen(&[*port]).ok()?)));
+    let bound = wanted.iter().filter_map(|(id, port)| Some((*id, listen(*port)?)));
     let mut bound = BTreeMap::from_iter(bound);
-    // `localhost` also stands for this address.
-    let is_used_on_ipv6 = |port: u16| {
-        let tried = net::TcpListener::bind((Ipv6Addr::LOCALHOST, port));
-        tried.is_err_and(|error| error.kind() == io::ErrorKind::AddrInUse)
-    };
-    let taken =
-        wanted.iter().filter(|(id, port)| !bound.contains_key(*id) || is_used_on_ipv6(**port));
+    let taken = wanted
+        .iter()
+        .filter(|(id, port)| !bound.contains_key(*id) || probe::is_taken_on_ipv6(**port));
     let taken = taken.map(|(_, port)| *port).collect();
     let mut brokers = Vec::new();
     for id in schedule.brokers.iter().map(|broker| broker.id) {

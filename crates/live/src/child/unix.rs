@@ -44,6 +44,12 @@ impl Signals {
     }
 }
 
+pub fn shell(line: &str) -> process::Command {
+    let mut shell = process::Command::new("/bin/sh");
+    shell.args(["-c", line]);
+    shell
+}
+
 /// The program, and all that it starts. Dropping the group kills them.
 pub struct Group {
     leader: process::Child,

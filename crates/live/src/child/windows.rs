@@ -1,8 +1,10 @@
-//! Windows has no signal that asks a process to end, so the program is killed. The processes that
-//! it has started get only the console's Ctrl+C.
+//! Windows has no signal that asks a process to end, so the program is killed. A job object holds
+//! all that it starts.
 
 use super::Signal;
+use process_wrap::tokio::{ChildWrapper, CommandWrap, JobObject, KillOnDrop};
 use std::io;
+use std::mem::replace;
 use std::process::ExitStatus;
 use tokio::process;
 use tokio::signal::windows::{CtrlC, CtrlClose, ctrl_c, ctrl_close};
@@ -22,19 +24,34 @@ impl Signals {
     }
 }
 
-pub struct Group(process::Child);
+/// `cmd` doesn't understand the `\"` of an ordinary argument. With `/S`, it removes the outer
+/// quotes, and takes the rest as it is written.
+pub fn shell(line: &str) -> process::Command {
+    let mut shell = process::Command::new("cmd");
+    shell.args(["/D", "/S", "/C"]).raw_arg(format!("\"{line}\""));
+    shell
+}
+
+/// The program, and all that it starts. The system kills them when the group is dropped, or when
+/// this process ends in whatever way.
+pub struct Group(Box<dyn ChildWrapper>);
 
 impl Group {
     pub fn on_terminal(program: &mut process::Command) -> io::Result<Group> {
-        program.kill_on_drop(true).spawn().map(Group)
+        let mut wrapped = CommandWrap::from(replace(program, process::Command::new("")));
+        let job = wrapped.wrap(KillOnDrop).wrap(JobObject).spawn();
+        // The program may be started again.
+        *program = wrapped.into_command();
+        job.map(Group)
     }
 
     pub fn apart(program: &mut process::Command, _mark: Option<String>) -> io::Result<Group> {
         Group::on_terminal(program)
     }
 
+    /// Waits for the program itself.
     pub async fn wait(&mut self) -> io::Result<ExitStatus> {
-        self.0.wait().await
+        self.0.inner_mut().wait().await
     }
 
     pub(super) fn send(&mut self, signal: Signal) {
@@ -45,7 +62,7 @@ impl Group {
     }
 
     pub fn is_empty(&mut self) -> bool {
-        self.0.id().is_none()
+        matches!(self.0.try_wait(), Ok(Some(_)))
     }
 }
 

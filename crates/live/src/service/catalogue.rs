@@ -146,6 +146,8 @@ impl Scenario {
             WritesRefused => program.writes_replicated,
             Outage | LongOutage | Own => true,
             LostAnswer => program.awaits_responses,
+            // Windows can't pause a program.
+            Evicted if cfg!(windows) => false,
             KillAfterCommit | KillBeforeCommit | Evicted => !is_job && !program.groups.is_empty(),
             KillUnsent => !is_job && !program.outputs.is_empty(),
             ColdStart => program.brokers > 2 && program.can_spare_broker,

@@ -13,7 +13,6 @@ use std::process::Stdio;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
-use tokio::process::Command;
 use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};
 
@@ -201,8 +200,7 @@ impl Shell {
     async fn run(&self, line: &str, id: Option<u32>, limit: Duration) -> Result<Vec<u8>, String> {
         let run = async {
             let (mut output, mut errors) = (tempfile::tempfile()?, tempfile::tempfile()?);
-            let mut shell = Command::new(if cfg!(windows) { "cmd" } else { "/bin/sh" });
-            shell.args([if cfg!(windows) { "/C" } else { "-c" }, line]);
+            let mut shell = crate::child::shell(line);
             shell.env("HIGHWATER_DIR", &self.folder);
             shell.envs(id.map(|number| ("HIGHWATER_ID", self.ids.name(number.into()))));
             shell.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(errors.try_clone()?);
