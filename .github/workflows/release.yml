@@ -32,6 +32,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     strategy:
+      fail-fast: false
       matrix:
         include:
           # Static: they run on every Linux.
@@ -61,6 +62,8 @@ jobs:
   publish:
     name: Draft the release
     needs: [tool, page]
+    # Also if a target has failed: the draft then says so.
+    if: ${{ !cancelled() && needs.page.result == 'success' }}
     runs-on: ubuntu-latest
     permissions:
       contents: write
@@ -70,6 +73,7 @@ jobs:
           pattern: highwater-*
           merge-multiple: true
       - run: sha256sum highwater-* > SHA256SUMS
-      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --generate-notes highwater-* SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --notes "$NOTES" --generate-notes highwater-* SHA256SUMS
         env:
+          NOTES: ${{ needs.tool.result != 'success' && '**The tool did not build for every system, so this release lacks some archives.**' || '' }}
           GH_TOKEN: ${{ github.token }}
