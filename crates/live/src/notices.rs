@@ -37,7 +37,9 @@ pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
         Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),
         Notice::LogDirMove => x.log_dir_move.to_owned(),
         Notice::NoCoordinator { topic, key } => x.no_coordinator(topic, key),
-        Notice::NoRoomForPartitions => x.no_room(&count(PARTITIONS_MAX as u64)),
+        Notice::NoRoomForPartitions(room) => {
+            x.no_room(&count(PARTITIONS_MAX as u64), &count(*room as u64))
+        }
         Notice::NoIdsForPartitions => {
             x.no_ids(&count(u64::from(TOPIC_IDS)), &count(u64::from(PARTITION_IDS)))
         }

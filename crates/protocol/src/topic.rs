@@ -75,8 +75,13 @@ impl MetadataImage {
 
     /// Whether so many more partitions stay within [`PARTITIONS_MAX`].
     pub fn has_room(&self, partitions: u16) -> bool {
-        let used: usize = self.topics.iter().map(|topic| topic.partitions.len()).sum();
-        used + usize::from(partitions) <= PARTITIONS_MAX
+        usize::from(partitions) <= self.room()
+    }
+
+    /// How many more partitions stay within [`PARTITIONS_MAX`]. Internal topics take room too.
+    #[doc(hidden)]
+    pub fn room(&self) -> usize {
+        PARTITIONS_MAX.saturating_sub(self.topics.iter().map(|topic| topic.partitions.len()).sum())
     }
 
     fn place_of(&self, id: TopicId) -> Result<usize, usize> {

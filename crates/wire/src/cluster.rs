@@ -234,7 +234,12 @@ impl Cluster {
     /// Each notice comes once.
     pub fn take_notices(&mut self) -> Vec<Notice> {
         let new = std::mem::take(&mut self.state.notices).into_iter();
-        new.filter(|notice| self.told.insert(notice.clone())).collect()
+        let subject = |notice: &Notice| match notice {
+            // The room changes with every topic.
+            Notice::NoRoomForPartitions(_) => Notice::NoRoomForPartitions(0),
+            other => other.clone(),
+        };
+        new.filter(|notice| self.told.insert(subject(notice))).collect()
     }
 
     /// The limit that the cluster has reached, if any. Its caller measures the memory.

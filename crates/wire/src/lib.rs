@@ -41,8 +41,9 @@ pub enum Notice {
         topic: &'static str,
         key: &'static str,
     },
-    /// A topic or partitions weren't created: too many exist, or their ids are used up.
-    NoRoomForPartitions,
+    /// A topic or partitions weren't created, since there is room for only so many more.
+    NoRoomForPartitions(usize),
+    /// The same, since their ids are used up.
     NoIdsForPartitions,
     ScriptedGroup(String),
     /// The release has no `group.protocol=consumer`.

@@ -187,11 +187,24 @@ fn names_that_collide_or_come_twice_create_nothing() {
 }
 
 #[test]
+fn a_refusal_names_the_room_that_is_left() {
+    let mut bench = Bench::new(ORDERS);
+    assert_eq!(create(&mut bench, "large", 1_900).0, 0);
+    let (error, message) = create(&mut bench, "wanted", 98);
+    assert_eq!(error, PolicyViolation.code());
+    assert!(message.ends_with("There is room for 97 more."), "{message}");
+    assert_eq!(bench.cluster.take_notices(), [Notice::NoRoomForPartitions(97)]);
+    assert_eq!(create(&mut bench, "wanted", 97).0, 0);
+    assert!(create(&mut bench, "last", 1).1.ends_with("There is room for 0 more."));
+    assert_eq!(bench.cluster.take_notices(), []);
+}
+
+#[test]
 fn deletion_makes_room() {
     let mut bench = Bench::new(ORDERS);
     assert_eq!(create(&mut bench, "large", 1_997).0, 0);
     bench.ask(1, 12, &samples::metadata("wanted"));
-    assert_eq!(bench.cluster.take_notices(), [Notice::NoRoomForPartitions]);
+    assert_eq!(bench.cluster.take_notices(), [Notice::NoRoomForPartitions(0)]);
     assert_eq!(create(&mut bench, "wanted", 1).0, PolicyViolation.code());
     assert_eq!(delete(&mut bench, "large"), 0);
     assert_eq!(create(&mut bench, "wanted", 1).0, 0);

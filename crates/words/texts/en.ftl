@@ -6775,7 +6775,8 @@ cluster-written-again = Records that are in the log again, in identical batches:
 cluster-held-back = Further records that `read_committed` can't read, because an unfinished transaction comes first: { $count }.
 cluster-unacknowledged = Records that are in a log, but weren't acknowledged: { $count }. Any that the program sent again are duplicates.
 cluster-own-topics = Topics that the program created, and that aren't in the script: { $topics }.
-cluster-no-room = A topic wasn't created or grown: Highwater simulates at most { $limit } partitions at once. Delete the topics that the program no longer needs.
+# $limit, $room
+cluster-no-room = A topic wasn't created or grown: Highwater simulates at most { $limit } partitions at once, with those of internal topics. There was room for { $room } more. Delete the topics that the program no longer needs.
 # $topics, $partitions
 cluster-no-ids = A topic wasn't created or grown: one run can create at most { $topics } topics and { $partitions } partitions, deleted ones included. Start another cluster for the rest.
 # $error, $count

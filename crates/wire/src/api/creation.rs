@@ -98,7 +98,7 @@ pub(super) fn create_if_missing(call: &mut Call, name: &TopicName) {
     let image = call.state.run.metadata();
     let ids = image.partitions.len() + usize::from(creation.partitions);
     if !image.has_room(creation.partitions) {
-        call.notice(Notice::NoRoomForPartitions);
+        call.notice(Notice::NoRoomForPartitions(image.room()));
     } else if image.next_topic.0 >= TOPIC_IDS || ids > usize::from(PARTITION_IDS) {
         call.notice(Notice::NoIdsForPartitions);
     }

@@ -73,8 +73,12 @@ impl Wanted<'_> {
                 )
             }
             ErrorCode::PolicyViolation => {
-                state.notices.insert(Notice::NoRoomForPartitions);
-                format!("Highwater simulates at most {PARTITIONS_MAX} partitions at once.")
+                let room = image.room();
+                state.notices.insert(Notice::NoRoomForPartitions(room));
+                format!(
+                    "Highwater simulates at most {PARTITIONS_MAX} partitions at once, with those \
+                     of internal topics. There is room for {room} more."
+                )
             }
             ErrorCode::InvalidReplicationFactor => self.too_few(image.brokers.len()),
             ErrorCode::InvalidReplicaAssignment => {
