@@ -21,7 +21,7 @@ use results::Results;
 use std::ffi::OsString;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
@@ -132,7 +132,7 @@ fn start(
     out: &mut impl Write,
 ) -> Result<(), Failure> {
     if let Some((program, arguments)) = options.command.split_first() {
-        let mut command = Command::new(program);
+        let mut command = highwater_live::command(program);
         command.args(arguments);
         if options.until_stdin_closes {
             command.stdin(Stdio::null());

@@ -15,6 +15,7 @@ use crate::Error;
 use crate::circumstances::Exit;
 use crate::driver::{Event, Events};
 use highwater_sim::schedule::ProgramAction;
+use std::ffi::OsStr;
 use std::future::pending;
 use std::io;
 use std::mem::replace;
@@ -41,6 +42,16 @@ const GRACE: Duration = Duration::from_secs(10);
 const LEFTOVERS_GRACE: Duration = Duration::from_secs(3);
 /// Only its parent can wait for a process, so those are polled.
 const POLL: Duration = Duration::from_millis(5);
+
+/// A command for a program that the user has named as in a shell.
+pub fn command(program: impl AsRef<OsStr>) -> Command {
+    // By itself, Windows finds only `.exe`, and `npm` is `npm.cmd`.
+    #[cfg(windows)]
+    if let Ok(path) = which::which(&program) {
+        return Command::new(path);
+    }
+    Command::new(program)
+}
 
 /// Ends a run and its program, from any thread.
 #[derive(Clone, Default)]

@@ -27,7 +27,7 @@ mod spool;
 mod verdict;
 mod viewer;
 
-pub use child::Stopper;
+pub use child::{Stopper, command};
 pub use highwater_wire::{Ids, Samples};
 pub use result::Outcome;
 pub use runner::{Ended, Runner};

@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -81,7 +81,7 @@ impl Bench<'_> {
     pub fn run(&self, name: &str, purpose: Purpose, ids: Ids) -> Result<Trial, Error> {
         let (test, folder) = (self.test, tempfile::tempdir()?);
         let (log_file, log) = self.keeper.create(name, "program.log")?;
-        let mut program = Command::new(&test.command[0]);
+        let mut program = crate::command(&test.command[0]);
         program.args(&test.command[1..]).env("HIGHWATER_DIR", folder.path());
         program.stdin(Stdio::null()).stdout(log_file.try_clone()?).stderr(log_file);
 
