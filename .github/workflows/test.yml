@@ -35,7 +35,7 @@ jobs:
           path: target/tools/*.png
 
   systems:
-    name: Build on ${{ matrix.runner }}
+    name: Build and start on ${{ matrix.runner }}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     strategy:
@@ -46,6 +46,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: Swatinem/rust-cache@v2
       - run: cargo xtask binary
+      - run: node e2e/systems.mjs target/release/highwater${{ runner.os == 'Windows' && '.exe' || '' }}
 
   trunk:
     name: cargo xtask test trunk
