@@ -84,6 +84,12 @@ test("a link that cannot be read gives a message and a page", async ({ page, url
   await page.evaluate(() => (location.hash = `#d1:${"A".repeat(2_000_000)}`));
   await page.waitForSelector(by("bad-link"));
   assert.equal(await script(page), SCRIPT, "what was there stays");
+  assert.match(await page.textContent(by("bad-link")), /Your script is unchanged/);
+});
+
+test("a link that is cut in its earlier run says that only that is missing", async ({ page, url }) => {
+  await open(page, `${url}#d1:Qw59_EGGP3CAYQNyNih7AACMBZg&b=Qw59_EGGJ`);
+  assert.match(await page.textContent(by("bad-link")), /^This link's earlier run can't be read.* the link's script without the comparison/);
 });
 
 test("without the editor's module the plain field does", async ({ page, context, url }) => {
