@@ -75,7 +75,7 @@ test("each file of the engine has the same version in its address", async ({ pag
   await page.goto(publish(site, ['lang="zh-CN"']));
   await page.locator("#stage svg").waitFor();
   assert.equal(asked.length, 3);
-  assert.match(asked[0].search, /^\?v=[\da-f]{16}$/);
+  assert.match(asked[0].search, /^\?v=[\da-f]{8}$/);
   assert.equal(new Set(asked.map(({ search }) => search)).size, 1);
 });
 
@@ -86,6 +86,6 @@ test("a policy that forbids the engine gets one line on the console", async ({ c
   await page.goto(publish(site, ["", ""], { "content-security-policy": "script-src 'self'" }));
   for (const figure of await page.locator("high-water").all()) await figure.evaluate((element) => element.load());
   assert.equal(lines.length, 1);
-  assert.match(lines[0], /add 'wasm-unsafe-eval' to script-src/);
+  assert.match(lines[0], /needs 'wasm-unsafe-eval' in script-src/);
   await visitor.close();
 });

@@ -24,7 +24,7 @@ export const compileFigure = (profile) => compile("the figure", profile, ["--lib
 function addVersion(folder) {
   const hash = createHash("sha256");
   for (const name of readdirSync(folder).sort()) if (name.startsWith(NAME)) hash.update(readFileSync(join(folder, name)));
-  const query = `?v=${hash.digest("hex").slice(0, 16)}`;
+  const query = `?v=${hash.digest("hex").slice(0, 8)}`;
   const [path, module] = [join(folder, `${NAME}.js`), `${NAME}_bg.wasm`];
   const source = readFileSync(path, "utf8");
   if (!source.includes(`'${module}'`)) throw new Error(`${path} doesn't name ${module}`);

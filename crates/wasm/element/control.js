@@ -39,8 +39,8 @@ export class Control {
   bar = Object.assign(make("div", ""), { id: "bar" });
   /** The script that the figure is to show; empty until the engine is there. */
   script = "";
-  /** Whether `at` lies before the figure's point, so that it plays from there to its end. */
-  isLeadIn = false;
+  /** @type {boolean | undefined} Whether `at` lies before the figure's point, so that it plays from there to its end. */
+  isLeadIn;
 
   #figure;
   #begin;
@@ -80,7 +80,10 @@ export class Control {
     const { scripts, written } = choice === null ? { scripts: [script], written: 0 } : engine.figureChoice(script, choice, lang);
     if (choice !== null && !this.#values.some(({ checked }) => checked)) this.#values[written].checked = true;
     [this.#start, this.#scripts] = [start, scripts];
-    this.isLeadIn = this.#leadsIn(start);
+    const varied = choice ?? this.#figure.getAttribute("side-by-side");
+    if (varied?.includes("=") && this.#figure.hasAttribute("at") && time < end) {
+      this.isLeadIn = this.#figure.hasAttribute("autoplay") || engine.figureIsLeadIn?.(script, varied, Math.round(time));
+    }
     this.script = this.#chosen;
   }
 
@@ -112,13 +115,6 @@ export class Control {
       { threshold: MOSTLY },
     );
     this.#watcher.observe(this.#figure);
-  }
-
-  /** @param {Start} start */
-  #leadsIn({ engine, script, time, end }) {
-    const choice = this.#figure.getAttribute("slider") ?? this.#figure.getAttribute("side-by-side");
-    if (!choice?.includes("=") || !this.#figure.hasAttribute("at") || time >= end) return false;
-    return this.#figure.hasAttribute("autoplay") || Boolean(engine.figureIsLeadIn?.(script, choice, Math.round(time)));
   }
 
   get #chosen() {
@@ -176,8 +172,7 @@ export class Control {
     });
     group.onchange = async () => {
       const start = await this.#ready(name, text);
-      if (!start) return;
-      await (this.isLeadIn ? this.#play(this.#chosen, start.time) : this.#show(this.#chosen, this.#instantAfterChange(start)));
+      if (start) await (this.isLeadIn ? this.#play(this.#chosen, start.time) : this.#show(this.#chosen, this.#instantAfterChange(start)));
     };
     this.bar.append(name, group);
   }

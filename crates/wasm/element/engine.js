@@ -7,28 +7,24 @@ let loading;
 let hasWarned = false;
 
 /**
- * Browsers report a failed download on the console, but not all of them a refusal to compile.
- * @param {unknown} error
+ * Loads the engine once. After a failure, the next call tries again.
+ * @returns {Promise<Engine>}
  */
-function explain(error) {
-  if (hasWarned || !(error instanceof WebAssembly.CompileError || error instanceof EvalError)) return;
-  hasWarned = true;
-  console.warn(`<high-water> can't start its engine. If this page has a content security policy, add 'wasm-unsafe-eval' to script-src. ${error}`);
-}
-
-async function load() {
-  // Some sites have only the package's own module beside this script.
-  /** @type {Engine} */
-  // @ts-expect-error The build writes these files.
-  const module = await import("./highwater_figure.js").catch(() => import("./highwater_wasm.js"));
-  await module.default();
-  return module;
-}
-
-/** Loads the engine once. After a failure, the next call tries again. */
 export const engine = () =>
-  (loading ??= load().catch((error) => {
-    loading = undefined;
-    explain(error);
-    throw error;
-  }));
+  // @ts-expect-error The build writes this file.
+  (loading ??= import("./highwater_figure.js")
+    // @ts-expect-error Some sites have only the package's own module beside this script.
+    .catch(() => import("./highwater_wasm.js"))
+    .then(async (module) => {
+      await module.default();
+      return module;
+    })
+    .catch((error) => {
+      loading = undefined;
+      // Browsers report a failed download on the console, but not a policy's refusal to compile.
+      if (!hasWarned && /Compile|Eval/.test(error)) {
+        hasWarned = true;
+        console.warn(`<high-water> needs 'wasm-unsafe-eval' in script-src: ${error}`);
+      }
+      throw error;
+    }));
