@@ -5,7 +5,6 @@ mod files;
 mod ids;
 mod order;
 mod programs;
-mod readers;
 mod reference;
 mod text;
 mod words;
@@ -52,7 +51,6 @@ pub fn problems_in(metadata: &str, files: &[File]) -> Vec<Problem> {
     let mut problems = order::problems(metadata);
     problems.extend(reference::problems(files));
     problems.extend(programs::problems(files));
-    problems.extend(readers::problems(files));
     problems.extend(words::problems(files));
     problems.extend(files.iter().flat_map(text::problems));
     problems.sort();
