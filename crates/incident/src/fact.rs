@@ -69,6 +69,8 @@ pub enum Kind {
     Release,
     Ready,
     Stopping,
+    /// A node that shuts down takes no more requests.
+    Closes,
     Stopped,
     Halts,
     StartFails,
@@ -140,7 +142,10 @@ impl Kind {
     /// Whether it is reported as it is, and is no part of a node's or a partition's history.
     pub fn is_remark(self) -> bool {
         use Kind::*;
-        matches!(self, Keeps | Deleted | ClusterId | Missed | NoOffsets | NoTransactions | After)
+        matches!(
+            self,
+            Keeps | Deleted | ClusterId | Missed | NoOffsets | NoTransactions | After | Closes
+        )
     }
 }
 

@@ -88,7 +88,7 @@ impl Incident {
         let partitions = partitions::of(&facts, &events, &cluster);
         let notices = notices::of(&logs.notices, &logs.files);
         let is_told = |it: &Fact| {
-            it.kind.is_remark() && it.kind != Kind::After
+            it.kind.is_remark() && !matches!(it.kind, Kind::After | Kind::Closes)
                 || matches!(it.kind, Kind::Seeks | Kind::NoMajority | Kind::Stalls)
         };
         let is_empty = partitions.is_empty() && events.is_empty() && elections.is_empty();
@@ -117,7 +117,7 @@ impl Incident {
                 .iter()
                 .filter(|fact| {
                     fact.writer == Writer::Unknown
-                        && !matches!(fact.kind, Kind::StartFails | Kind::After)
+                        && !matches!(fact.kind, Kind::StartFails | Kind::After | Kind::Closes)
                 })
                 .count(),
             partitions,

@@ -4,6 +4,7 @@ mod errors;
 mod events;
 mod lives;
 mod losses;
+mod notices;
 mod outages;
 mod patterns;
 mod rows;
@@ -11,12 +12,12 @@ mod verdict;
 mod writer;
 
 use crate::history::Incident;
-use crate::history::notices::sample;
 use crate::history::outages::Outage;
 use crate::history::risks::total;
-use crate::read::Notice;
 use highwater_report::{ChangeReport, FORMAT};
-use highwater_words::{Lang, count};
+use highwater_words::Lang;
+#[doc(hidden)]
+pub use notices::{NoticeReport, QuoteReport};
 use serde::Serialize;
 pub(crate) use writer::{Writer, flaw};
 
@@ -174,36 +175,6 @@ pub struct Account {
     pub lives: Vec<EventReport>,
 }
 
-/// Warnings or errors that differ only in their values.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
-#[doc(hidden)]
-pub struct NoticeReport {
-    /// `error`, `warning`, or `info` for an error that was logged below those levels.
-    pub level: String,
-    /// How many there are.
-    pub count: u64,
-    /// When the first was logged; `null` if it has no time.
-    pub first: Option<String>,
-    /// The same for the last.
-    pub last: Option<String>,
-    /// The first one's message. A long one lacks its middle.
-    pub text: String,
-    /// Its name for `highwater lookup`; `null` if the catalogue lacks it.
-    pub error: Option<String>,
-    /// What it means; `null` if the catalogue lacks it.
-    pub meaning: Option<String>,
-    /// Whether the catalogue has it, or it is a part of the history.
-    pub understood: bool,
-    /// The first one's innermost exception.
-    pub exception: Option<String>,
-    /// The line of that exception, in the same file.
-    pub exception_line: Option<u32>,
-    #[serde(flatten)]
-    pub source: LineReport,
-}
-
 impl Incident {
     pub fn report(&self, lang: Lang) -> IncidentReport {
         self.account(lang).report
@@ -267,38 +238,10 @@ impl Incident {
     }
 }
 
-impl Writer<'_> {
-    fn notice(&self, notice: &Notice) -> NoticeReport {
-        let time = |time| (time > 0 && self.has_times()).then(|| crate::time::exact(time));
-        NoticeReport {
-            level: format!("{:?}", notice.level).to_lowercase(),
-            count: notice.count,
-            first: time(notice.time),
-            last: time(notice.until),
-            text: sample(&notice.text),
-            error: notice.error.map(|error| error.name.to_owned()),
-            meaning: notice.error.map(|error| error.meaning(self.lang).to_owned()),
-            understood: notice.error.is_some() || notice.kind.is_some(),
-            exception: notice.exception.as_ref().map(|(text, _)| sample(text)),
-            exception_line: notice.exception.as_ref().map(|(_, place)| place.line),
-            source: self.source(notice.place),
-        }
-    }
-}
-
 impl Account {
     /// The lives that the verdict has no room for.
     pub fn other_lives(&self) -> impl Iterator<Item = &EventReport> {
         self.lives.iter().filter(|it| !self.report.verdict.contains(&it.text))
-    }
-
-    /// `3 × (03:10:12–03:11:00)`, with dates if the logs span several.
-    pub fn how_often(&self, notice: &NoticeReport) -> String {
-        let skipped = if self.report.start[..10] == self.report.end[..10] { 11 } else { 0 };
-        let mut times =
-            Vec::from_iter(notice.first.iter().chain(&notice.last).map(|it| &it[skipped..19]));
-        times.dedup();
-        format!("{} × ({})", count(notice.count), times.join("–")).replace(" ()", "")
     }
 }
 
@@ -311,13 +254,5 @@ impl IncidentReport {
         all.retain(|it| count <= most || it.about.is_none() || it.about.as_ref() == worst);
         all.truncate(most);
         (all, count)
-    }
-}
-
-impl NoticeReport {
-    /// Its exception, unless `text` has that already.
-    pub fn cause(&self) -> Option<(&str, LineReport)> {
-        let text = self.exception.as_deref().filter(|text| !self.text.contains(text))?;
-        Some((text, LineReport { file: self.source.file.clone(), line: self.exception_line? }))
     }
 }

@@ -5428,8 +5428,11 @@ incident-no-leader-shown = These logs show no working leader of { $partition } f
 incident-no-groups = Until then, no consumer group works.
 incident-error-logged = an error was logged
 incident-error-by = { $program } logged an error
-# $what, $count, $length, $from, $to, $error
-incident-with-errors = From { $from } to { $to }, { $what } { $count } times in { $length }: { $error }.
+# $count, $time
+incident-similar-errors = Errors like this one were logged { $count } times, first at { $time }.
+# $count, $time
+incident-similar-events = Something like that happened { $count } times, first at { $time }.
+incident-similar-lines = { $times } similar lines, the latest:
 # $count, $time
 incident-repeats = That happened { $count } times, first at { $time }.
 # $from, $to, $what
@@ -5438,7 +5441,9 @@ incident-between = Between its last line at { $from } and { $to }, { $what } (in
 incident-by = By { $time }, { $what } (inferred).
 # $time, $what
 incident-about = At about { $time }, { $what } (inferred).
-incident-lasted-until = That lasted until { $time }.
+incident-was-over = That was over by { $time }.
+# $what, $time
+incident-over-by = { $what }; over by { $time }
 # $node, $time, $quote
 incident-ends-with = The last line of { $node }, at { $time }, is followed by { $quote }.
 # $node, $time
@@ -5460,7 +5465,6 @@ incident-had-started-with = It had started at { $time } with { $state }.
 # $time, $node, $state
 incident-started-with = At { $time }, { $node } started with { $state }.
 incident-heading-lives = Other lives of processes, the latest first
-incident-to-the-end = That went on until the logs end.
 incident-zookeeper-client = ZooKeeper's client
 
 ## Importing: comments in the script, and notes about the files

@@ -3938,12 +3938,15 @@ incident-no-leader-shown = 从 { $from } 到 { $to }，这些日志里 { $partit
 incident-no-groups = 在此之前，所有消费者组都无法工作。
 incident-error-logged = 日志记录了错误
 incident-error-by = { $program } 记录了错误
-incident-with-errors = 从 { $from } 到 { $to }，{ $what }，{ $length } 内共 { $count } 次：{ $error }。
+incident-similar-errors = 类似的错误共 { $count } 次，最早在 { $time }。
+incident-similar-events = 类似的情况共 { $count } 次，最早在 { $time }。
+incident-similar-lines = { $times } 相似的行，最近一行：
 incident-repeats = 这种情况共 { $count } 次，最早在 { $time }。
 incident-between = 在 { $from } 的最后一行日志与 { $to } 之间，{ $what }（推断）。
 incident-by = 不晚于 { $time }，{ $what }（推断）。
 incident-about = 约 { $time }，{ $what }（推断）。
-incident-lasted-until = 一直持续到 { $time }。
+incident-was-over = 最迟在 { $time } 结束。
+incident-over-by = { $what }；最迟在 { $time } 结束
 incident-ends-with = { $node } 的最后一行日志在 { $time }，之后是 { $quote }。
 incident-breaks-off = { $node } 的日志在 { $time } 中断，没有任何一行说明原因。
 incident-last-line = 它的最后一行日志在 { $time }。
@@ -3959,7 +3962,6 @@ incident-had-started = 它是在 { $time } 启动的。
 incident-had-started-with = 它是在 { $time } 启动的，当时{ $state }。
 incident-started-with = { $time }，{ $node } 启动，当时{ $state }。
 incident-heading-lives = 进程的其他经历（最近的在前）
-incident-to-the-end = 一直持续到日志结束。
 incident-zookeeper-client = ZooKeeper client
 
 ## Importing: comments in the script, and notes about the files

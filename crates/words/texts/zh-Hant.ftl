@@ -3938,12 +3938,15 @@ incident-no-leader-shown = 從 { $from } 到 { $to }，這些日誌裡 { $partit
 incident-no-groups = 在此之前，所有消費者群組都無法運作。
 incident-error-logged = 日誌記錄了錯誤
 incident-error-by = { $program } 記錄了錯誤
-incident-with-errors = 從 { $from } 到 { $to }，{ $what }，{ $length } 內共 { $count } 次：{ $error }。
+incident-similar-errors = 類似的錯誤共 { $count } 次，最早在 { $time }。
+incident-similar-events = 類似的情況共 { $count } 次，最早在 { $time }。
+incident-similar-lines = { $times } 相似的行，最近一行：
 incident-repeats = 這種情況共 { $count } 次，最早在 { $time }。
 incident-between = 在 { $from } 的最後一行日誌與 { $to } 之間，{ $what }（推斷）。
 incident-by = 不晚於 { $time }，{ $what }（推斷）。
 incident-about = 約 { $time }，{ $what }（推斷）。
-incident-lasted-until = 一直持續到 { $time }。
+incident-was-over = 最遲在 { $time } 結束。
+incident-over-by = { $what }；最遲在 { $time } 結束
 incident-ends-with = { $node } 的最後一行日誌在 { $time }，之後是 { $quote }。
 incident-breaks-off = { $node } 的日誌在 { $time } 中斷，沒有任何一行說明原因。
 incident-last-line = 它的最後一行日誌在 { $time }。
@@ -3959,7 +3962,6 @@ incident-had-started = 它是在 { $time } 啟動的。
 incident-had-started-with = 它是在 { $time } 啟動的，當時{ $state }。
 incident-started-with = { $time }，{ $node } 啟動，當時{ $state }。
 incident-heading-lives = process 的其他經歷（最近的在前）
-incident-to-the-end = 一直持續到日誌結束。
 incident-zookeeper-client = ZooKeeper client
 
 ## Importing: comments in the script, and notes about the files

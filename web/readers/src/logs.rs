@@ -38,7 +38,7 @@ pub fn answer(incident: Option<&Incident>, lang: Lang) -> (Answer, Vec<Time>) {
         Section::of(
             heading,
             report.partitions.is_empty(),
-            own.map(|it| notice(it, &account)).collect(),
+            own.map(|it| notice(it, &account, lang)).collect(),
         )
     };
     let lives = account.other_lives().take(EVENTS_MAX).map(|it| at(&it.source, &it.text));
@@ -92,8 +92,9 @@ fn event(event: &EventReport, time: Time, Account { report, has_times, .. }: &Ac
     }
 }
 
-fn notice(notice: &NoticeReport, account: &Account) -> Item {
-    let text = format!("{} {}", account.how_often(notice), notice.text.replace('`', "'"));
+fn notice(group: &NoticeReport, account: &Account, lang: Lang) -> Item {
+    let notice = group.quote();
+    let text = format!("{} {}", account.how_often(group, lang), notice.text.replace('`', "'"));
     let cause =
         notice.cause().map(|(text, line)| at(&line, &format!("`{}`", text.replace('`', "'"))));
     Item {

@@ -47,14 +47,15 @@ pub fn write(account: &Account, all: bool, lang: Lang, out: &mut impl Write) -> 
         let errors = own.clone().filter(|notice| notice.level == "error").count();
         let (total, shown) =
             (own.clone().count(), if all { usize::MAX } else { errors.max(NOTICES_MAX) });
-        let lines = own.take(shown).flat_map(|it: &NoticeReport| {
+        let lines = own.take(shown).flat_map(|notice: &NoticeReport| {
+            let (times, it) = (account.how_often(notice, lang), notice.quote());
             let command =
                 it.error.iter().map(|it| format!("highwater lookup {}", terminal::quoted(it)));
             let cause = it.cause().map(|(text, line)| format!("{text} {}", place(&line)));
             let more =
                 cause.into_iter().chain(it.meaning.clone()).chain(command.map(|it| t.look_up(&it)));
-            let first = format!("{} {} {}", account.how_often(it), it.text, place(&it.source));
-            [first].into_iter().chain(more.map(|line| format!("  {line}")))
+            let first = format!("{times} {} {}", it.text, place(&it.source));
+            Vec::from_iter([first].into_iter().chain(more.map(|line| format!("  {line}"))))
         });
         let more = (shown < total).then(|| t.more_events(&count(total - shown)));
         section(heading, lines.chain(more).collect())?;

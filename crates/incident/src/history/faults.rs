@@ -5,7 +5,7 @@ use super::common;
 use super::events::{Event, STOPPING, What};
 use super::signs::{self, Reaction, Sign, Signs};
 use super::{Incident, Span};
-use crate::fact::{Fact, Place};
+use crate::fact::{Fact, Kind, Place};
 use crate::time::{Millis, SECOND};
 
 /// A process can log for this long before it says that it starts.
@@ -56,17 +56,31 @@ pub struct Fault {
     pub end: Option<Millis>,
     /// When it served again.
     pub ready: Option<Millis>,
+    /// For a shutdown, when it stopped serving and the line that shows it, if there is one.
+    pub closed: Option<(Millis, Place)>,
     /// The line that shows it best.
     pub place: Place,
 }
 
 impl Fault {
     pub fn new(node: u32, cause: Cause, time: Millis, place: Place) -> Fault {
-        Fault { node, cause, time, earliest: None, noticed: time, end: None, ready: None, place }
+        let (earliest, end, ready, closed) = Default::default();
+        Fault { node, cause, time, earliest, noticed: time, end, ready, closed, place }
     }
 
     pub fn until(self, end: Option<Millis>) -> Fault {
         Fault { end, ready: end, ..self }
+    }
+
+    /// A broker serves while it shuts down, which can take minutes. So that counts only from the
+    /// line that shows its end.
+    pub fn down_since(&self) -> Option<(Millis, Place)> {
+        if self.cause == Cause::Stop { self.closed } else { Some((self.time, self.place)) }
+    }
+
+    /// When a line shows that it had ended. The last complaint about a node shows no such thing.
+    pub fn over_by(&self) -> Option<Millis> {
+        self.end.filter(|_| !matches!(self.cause, Cause::Unknown | Cause::NoAnswer(_)))
     }
 
     /// Otherwise the node has logged it itself.
@@ -114,6 +128,10 @@ pub fn of(incident: &Incident, facts: &[Fact]) -> Vec<Fault> {
     common::find(incident, facts, &mut faults);
     for fault in &mut faults {
         fault.time = fault.time.max(incident.span.0);
+        if fault.cause == Cause::Stop {
+            let span = (fault.time, fault.end.unwrap_or(Millis::MAX));
+            fault.closed = incident.stopped_serving(fault.node, span);
+        }
     }
     faults.sort_by_key(|fault| (fault.time, fault.node));
     faults
@@ -333,6 +351,19 @@ impl Node<'_> {
 }
 
 impl Incident {
+    /// The first line within a shutdown which shows that the node no longer serves.
+    pub(crate) fn stopped_serving(&self, node: u32, (from, to): Span) -> Option<(Millis, Place)> {
+        let remarks = &self.remarks[self.remarks.partition_point(|it| it.time < from)..];
+        let mut remarks = remarks.iter().take_while(|it| it.time < to);
+        let closes = remarks.find(|it| it.kind == Kind::Closes && it.writer.node() == Some(node));
+        let ends = [What::Stopped, What::Halts, What::NoDisks, What::Fenced, What::Left];
+        let events = &self.events[self.events.partition_point(|it| it.time < from)..];
+        let mut events = events.iter().take_while(|it| it.time < to);
+        let end = events.find(|it| it.node == Some(node) && ends.contains(&it.what));
+        let closes = closes.map(|it| (it.time, it.place));
+        closes.into_iter().chain(end.map(|it| (it.time, it.place))).min()
+    }
+
     /// Where lines are missing, the lack of a line shows neither a crash nor a pause.
     fn without_guess(&self, fault: Fault) -> Fault {
         let is_guess = matches!(fault.cause, Cause::Crash | Cause::Silent | Cause::CutOff);

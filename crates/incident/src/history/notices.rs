@@ -46,16 +46,22 @@ fn pasted(file: usize, text: &str) -> Option<Notice> {
     Some(Notice { error, ..first })
 }
 
+fn explain(notice: &mut Notice) {
+    let exception = notice.exception.as_ref().and_then(|(text, _)| entry(text));
+    notice.error = exception.or_else(|| entry(&notice.text));
+}
+
 /// Errors before warnings, and then the frequent before the rare.
 pub fn of(logged: &Notices, files: &[File]) -> Vec<Notice> {
     let mut by_shape: BTreeMap<&str, Notice> = BTreeMap::new();
     for ((shape, _), notice) in logged {
-        by_shape.entry(shape).and_modify(|it| it.absorb(notice)).or_insert_with(|| notice.clone());
+        let same = by_shape.entry(shape).and_modify(|it| it.absorb(notice.clone()));
+        same.or_insert_with(|| notice.clone());
     }
     let mut all: Vec<Notice> = by_shape.into_values().collect();
     for notice in &mut all {
-        let exception = notice.exception.as_ref().and_then(|(text, _)| entry(text));
-        notice.error = exception.or_else(|| entry(&notice.text));
+        explain(notice);
+        notice.later.as_deref_mut().into_iter().for_each(explain);
     }
     let texts = files.iter().enumerate().filter(|(_, file)| file.is_other);
     all.extend(texts.filter_map(|(index, file)| pasted(index, file.text.as_ref()?)));

@@ -5,6 +5,7 @@ use super::partitions::Partition;
 use super::states::State;
 use super::{Incident, Span};
 use crate::fact::Leader;
+use crate::time::Millis;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Outage {
@@ -62,7 +63,8 @@ impl Incident {
             found.extend(is_leaderless.then_some((from, to)));
             let faults = faults.iter().take_while(|fault| fault.time < to);
             for fault in faults.filter(|fault| Some(fault.node) == state.leader.node()) {
-                let span = (fault.time.max(from), fault.ready.unwrap_or(to).min(to));
+                let Some((down, _)) = fault.down_since() else { continue };
+                let span = (down.max(from), fault.ready.unwrap_or(to).min(to));
                 // A broker that shuts down serves until it has handed over.
                 let hands_over = fault.cause == Cause::Stop
                     && fault.end.is_none_or(|end| to < end)
@@ -76,9 +78,21 @@ impl Incident {
         found
     }
 
+    /// The end of a state's time. If no line ends it, that is the last line of its leader, who
+    /// would have logged a change of the ISR.
+    fn last_evidence(&self, partition: &Partition, state: &State, (from, to): Span) -> Millis {
+        if to < self.span.1 || self.is_watched(partition, state, (from, to)) {
+            return to;
+        }
+        let is_last = partition.states.last().is_some_and(|last| std::ptr::eq(last, state));
+        let lines = state.leader.node().and_then(|leader| self.activity.get(&leader)?.last());
+        if is_last { lines.map_or(from, |(_, last)| to.min(*last).max(from)) } else { to }
+    }
+
     fn below_minimum(&self, partition: &Partition) -> Vec<Span> {
         let mut found = Vec::new();
         for (state, (from, to), has_gap) in partition.stretches(self.span.1) {
+            let to = self.last_evidence(partition, state, (from, to));
             let is_stale =
                 state.leader == Leader::None && self.has_candidate(partition, state, (from, to));
             let is_known = !(has_gap || is_stale || self.has_hole_in((from, to)));

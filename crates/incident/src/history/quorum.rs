@@ -149,8 +149,9 @@ fn most_are_down(incident: &Incident) -> Vec<NoMajority> {
             && fault.stops_it()
             && (voters.len() > 1 || fault.cause == Cause::Stall)
     });
-    let steps = faults.flat_map(|fault| {
-        [(fault.time, 1, fault.place), (fault.end.unwrap_or(incident.span.1), -1, fault.place)]
+    let faults = faults.filter_map(|fault| Some((fault.down_since()?, fault.end)));
+    let steps = faults.flat_map(|((down, place), end)| {
+        [(down, 1, place), (end.unwrap_or(incident.span.1), -1, place)]
     });
     let mut steps: Vec<(Millis, i64, Place)> = steps.collect();
     steps.sort_unstable();

@@ -4,6 +4,7 @@ use super::layout::Level;
 use crate::fact::{Kind, Place};
 use crate::time::{Millis, SECOND};
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 
 /// Beyond so many groups their times count no more, and beyond twice as many their shapes.
 const GROUPS_MAX: usize = 10_000;
@@ -31,6 +32,10 @@ pub struct Notice {
     pub time: Millis,
     pub until: Millis,
     pub count: u64,
+    /// The latest of them, unless that is this one.
+    pub later: Option<Box<Notice>>,
+    /// Whether they differ. Then the count is not that of any one quote.
+    pub varies: bool,
 }
 
 /// By their shape and their stretch of time.
@@ -87,12 +92,25 @@ impl Notice {
         text.split(':').take(1).chain(plain(text)).collect()
     }
 
-    pub fn absorb(&mut self, other: &Notice) {
-        let (count, until) = (self.count + other.count, self.until.max(other.until));
+    /// Only its text and its places count: the group has the times.
+    pub fn latest(&self) -> &Notice {
+        self.later.as_deref().unwrap_or(self)
+    }
+
+    fn words(&self) -> (&str, Option<&str>) {
+        (self.text.trim_end(), self.exception.as_ref().map(|(text, _)| text.as_str()))
+    }
+
+    pub fn absorb(&mut self, mut other: Notice) {
         if other.time < self.time {
-            *self = other.clone();
+            std::mem::swap(self, &mut other);
         }
-        (self.count, self.until) = (count, until);
+        self.count += other.count;
+        self.varies |= other.varies || other.words() != self.words();
+        if other.until >= self.until {
+            self.until = other.until;
+            self.later = other.later.take().or_else(|| Some(Box::new(other)));
+        }
     }
 
     pub fn add_to(self, all: &mut Notices) {
@@ -108,7 +126,12 @@ impl Notice {
             1 => (key.0, 0),
             _ => (level, 0),
         };
-        all.entry(key).and_modify(|same| same.absorb(&self)).or_insert(self);
+        match all.entry(key) {
+            Entry::Occupied(same) => same.into_mut().absorb(self),
+            Entry::Vacant(free) => {
+                free.insert(self);
+            }
+        }
     }
 
     /// Whether it has a word that lines about a loss have.

@@ -2,12 +2,10 @@
 
 use super::Writer;
 use super::verdict::{APART, Statement, first_sentence, said};
-use super::writer::length;
 use crate::fact::{Kind, Place};
 use crate::history::notices::{self, sample};
 use crate::read::{Level, Notice};
-use crate::time::{MOMENT, Millis};
-use highwater_explain::message::join;
+use crate::time::Millis;
 use highwater_words::count;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -26,13 +24,18 @@ pub fn listed(quotes: impl Iterator<Item = Statement>) -> Statement {
     said(texts.join(", "), places.concat())
 }
 
+/// Whether it has no exception that says enough by itself.
+fn is_bare(notice: &Notice) -> bool {
+    notice.exception.as_ref().is_none_or(|(text, place)| {
+        !text.contains(':') && *place != notice.place && notice.kind.is_none()
+    })
+}
+
 /// The innermost exception, and the message too if the exception has none.
 pub fn quote(notice: &Notice) -> Statement {
     let exception = notice.exception.as_ref().map(|(text, place)| (text, *place));
-    let is_bare = exception.is_none_or(|(text, place)| {
-        !text.contains(':') && place != notice.place && notice.kind.is_none()
-    });
-    let parts = is_bare.then_some((&notice.text, notice.place)).into_iter().chain(exception);
+    let message = is_bare(notice).then_some((&notice.text, notice.place));
+    let parts = message.into_iter().chain(exception);
     listed(parts.map(|(text, place)| code(text, place)))
 }
 
@@ -79,27 +82,44 @@ impl Writer<'_> {
         latest.map(|(index, it)| self.error(it, index == 0)).collect()
     }
 
-    fn error(&self, it: &Notice, is_first: bool) -> Statement {
-        let t = self.t;
-        let client = (it.kind == Some(Kind::NoZooKeeper)).then_some(t.zookeeper_client);
-        let what = it.program.or(client).map_or(t.error_logged.to_owned(), |it| t.error_by(it));
-        let (Statement { text, places, .. }, from) = (quote(it), self.time(it.time));
-        let (to, length) = (self.time(it.until), length(it.until - it.time));
-        let text = match it.count {
-            _ if it.time == 0 || !self.has_times() => t.quoted(&text),
-            1 => t.with_error(&from, &what, &text),
-            times if from == to => {
-                join(&t.with_error(&from, &what, &text), &t.repeats(&count(times), &from))
-            }
-            times => t.with_errors(&what, &count(times), &length, &from, &to, &text),
+    /// With the other groups that have its exception below another message.
+    fn with_same_cause(&self, it: &Notice) -> Notice {
+        let (mut all, cause) = (it.clone(), it.cause());
+        let is_same = |other: &&Notice| {
+            !std::ptr::eq(*other, it)
+                && other.time > 0
+                && !is_bare(it)
+                && self.author(other) == self.author(it)
+                && other.cause() == cause
         };
-        let goes_on = it.until - it.time > APART && self.incident.span.1 - it.until < MOMENT;
-        let meaning = it.error.filter(|_| is_first).map_or("", |it| it.meaning(self.lang));
+        self.incident.notices.iter().filter(is_same).for_each(|other| all.absorb(other.clone()));
+        all
+    }
+
+    /// `None` for Kafka itself.
+    fn author(&self, it: &Notice) -> Option<&'static str> {
+        it.program.or((it.kind == Some(Kind::NoZooKeeper)).then_some(self.t.zookeeper_client))
+    }
+
+    /// Quotes the latest of a group. Nothing is said of the time between its lines, or after them.
+    fn error(&self, it: &Notice, is_first: bool) -> Statement {
+        let (t, all) = (self.t, self.with_same_cause(it));
+        let what = self.author(it).map_or(t.error_logged.to_owned(), |it| t.error_by(it));
+        let Statement { text, places, .. } = quote(all.latest());
+        let told = if all.time == 0 || !self.has_times() {
+            said(t.quoted(&text), places)
+        } else {
+            let (times, first) = (count(all.count), self.time(all.time));
+            let repeats = match all.count {
+                1 => String::new(),
+                _ if all.varies => t.similar_errors(&times, &first),
+                _ => t.repeats(&times, &first),
+            };
+            said(t.with_error(&self.time(all.until), &what, &text), places).and(repeats, [])
+        };
+        let meaning = all.latest().error.filter(|_| is_first).map(|it| it.meaning(self.lang));
         // An error that has been there all along is not the latest failure.
         let failed = (is_first && is_grave(it)).then_some(it.time);
-        Statement {
-            failed,
-            ..said(text, places).and(if goes_on { t.to_the_end } else { "" }, []).and(meaning, [])
-        }
+        Statement { failed, ..told.and(meaning.unwrap_or_default(), []) }
     }
 }

@@ -90,8 +90,8 @@ impl Writer<'_> {
             let (kind, what) = self.fault(fault);
             let early = fault.earliest.map(|from| self.t.as_early_as(&what, &self.time(from)));
             let what = early.unwrap_or(what);
-            let end = fault.end.filter(|_| fault.cause != Cause::Unknown);
-            let text = end.map(|end| self.t.until(&what, &self.time(end))).unwrap_or(what);
+            let end = fault.over_by();
+            let text = end.map(|end| self.t.over_by(&what, &self.time(end))).unwrap_or(what);
             let time = if fault.cause == Cause::Unknown { fault.noticed } else { fault.time };
             let event = self.event((kind, text), time, fault.place, Some(fault.node));
             all.push(EventReport { inferred: fault.is_inferred(), ..event });

@@ -26,6 +26,14 @@ struct Node<'a> {
     afters: Vec<&'a Fact>,
 }
 
+/// When a process stopped serving.
+#[derive(Clone, Copy)]
+enum Ended {
+    At(Millis),
+    /// Only its last line is known.
+    After(Millis),
+}
+
 fn find<'a>(life: &[&'a Event], kinds: &[What]) -> Option<&'a Event> {
     life.iter().copied().find(|it| kinds.contains(&it.what))
 }
@@ -103,7 +111,7 @@ impl Writer<'_> {
         let mut row = if let Some(end) = end {
             self.with_cause(end, weight(failure.is_some() || says(is_error)))
         } else if let Some(crash) = crash {
-            Row { rest: said("", []), is_down: false, ..self.inferred(crash) }
+            Row { is_down: false, ..self.inferred(crash) }
         } else if !after.is_empty() {
             let text = t.ends_with(&name, &self.time(last), &quote.text);
             row("ended", weight(says(is_ending)), said(text, []))
@@ -118,12 +126,22 @@ impl Writer<'_> {
         };
         if !after.is_empty() {
             let then = if row.kind == "ended" { String::new() } else { t.then_came(&quote.text) };
-            row.head = row.head.and(then, quote.places).and(self.meaning(&quote.text), []);
-            row.likeness.extend(quote.text.matches(char::is_alphabetic));
+            let meaning = self.meaning(&quote.text);
+            row.likeness.extend(quote.text.matches(char::is_alphabetic).chain([&*meaning]));
+            row.head = row.head.and(then, quote.places).and(meaning, []);
+            row.detail += &quote.text;
         }
-        // Otherwise only its last line is known.
-        let is_dated = end.is_some() || crash.is_some_and(|it| it.earliest.is_none());
-        Some(self.with_start(self.with_return(row, node, next, is_dated), life))
+        let ended = match end {
+            Some(stop) if stop.what == Stops => {
+                let closed = node.id.and_then(|id| incident.stopped_serving(id, (stop.time, to)));
+                closed.map_or(Ended::After(last), |(time, _)| Ended::At(time))
+            }
+            _ if end.is_some() || crash.is_some_and(|it| it.earliest.is_none()) => {
+                Ended::At(row.time)
+            }
+            _ => Ended::After(row.time),
+        };
+        Some(self.with_start(self.with_return(row, node, next, ended), life))
     }
 
     /// Adds the start, with the state of its directory. It comes first unless the end is a failure.
@@ -162,7 +180,9 @@ impl Writer<'_> {
         Row { rest: second.and(row.rest.text, row.rest.places), ..row }
     }
 
-    fn with_return(&self, mut row: Row, node: &Node, next: Option<&Event>, is_dated: bool) -> Row {
+    fn with_return(&self, mut row: Row, node: &Node, next: Option<&Event>, ended: Ended) -> Row {
+        let (Ended::At(end) | Ended::After(end)) = ended;
+        let is_dated = matches!(ended, Ended::At(_));
         let (incident, t, since) = (self.incident, self.t, next.map_or(row.time + 1, |it| it.time));
         let is_second = node.failed.iter().any(|it| it.1 == row.time);
         let Some(back) = node.returns.get(node.returns.partition_point(|it| it.time < since))
@@ -173,7 +193,7 @@ impl Writer<'_> {
             let text = if row.is_down && has_ended { t.not_back } else { "" };
             return Row { rest: row.rest.and(text, []), ..row };
         };
-        let (time, down) = (self.time(back.time), back.time - row.time);
+        let (time, down) = (self.time(back.time), back.time - end);
         let has_hole = !incident.sharing.is_empty() || incident.has_hole_in((row.time, back.time));
         let text = match is_dated {
             _ if is_second || has_hole || !self.has_times() => t.next_ready(&time),

@@ -4,7 +4,7 @@ use super::Writer;
 use super::verdict::{APART, Statement, said};
 use super::writer::length;
 use crate::fact::{Kind, Leader};
-use crate::history::faults::Cause;
+use crate::history::faults::{Cause, Fault};
 use crate::history::outages::Outage;
 use crate::history::partitions::Partition;
 use crate::history::{Incident, Span};
@@ -60,12 +60,13 @@ impl<'a> Writer<'a> {
     fn all_outages(&self) -> Vec<Found<'a>> {
         let Incident { faults, span, .. } = self.incident;
         // The last moments of a cluster that is shut down are no outage.
-        let last = faults
-            .last()
-            .filter(|it| it.cause == Cause::Stop && it.end.is_none() && span.1 - it.time < TELLING);
+        let last = faults.last().filter(|it| it.cause == Cause::Stop && it.end.is_none());
+        let last = last.and_then(|it| {
+            let mut times = [it.time].into_iter().chain(it.closed.map(|(time, _)| time));
+            times.find(|time| span.1 - time < TELLING)
+        });
         let least = if self.is_patchy() { TELLING } else { 1 };
-        let counts =
-            |(from, to): &Span| to - from >= least && last.is_none_or(|it| *from < it.time);
+        let counts = |(from, to): &Span| to - from >= least && last.is_none_or(|last| *from < last);
         let mut all = Vec::new();
         for kind in Outage::ALL {
             // An ISR below 1 has no leader.
@@ -84,9 +85,9 @@ impl<'a> Writer<'a> {
         let (incident, t, name) = (self.incident, self.t, partition.name());
         let state_at =
             |time| partition.states.iter().rfind(|it| it.time == time).map(|it| it.place);
-        let fault = incident.faults.iter().find(|it| it.time == *from);
+        let down = incident.faults.iter().filter_map(Fault::down_since).find(|it| it.0 == *from);
         let back = incident.events.iter().find(|it| it.time == *to && it.what.is_return());
-        let start = state_at(*from).or(fault.map(|it| it.place));
+        let start = state_at(*from).or(down.map(|(_, place)| place));
         let end = state_at(*to).or(back.map(|it| it.place));
         let (length, from) = (length(to - from), self.time(*from));
         let time = match end.is_some() && !self.is_patchy() {

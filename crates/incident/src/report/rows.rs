@@ -9,7 +9,7 @@ use crate::history::events::{Event, What};
 use crate::history::faults::{Cause, Fault};
 use crate::read::Notice;
 use crate::time::{DAY, MOMENT, Millis, SECOND};
-use highwater_words::count;
+use highwater_words::{IncidentTexts, count};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,6 +33,9 @@ pub struct Row {
     pub time: Millis,
     /// Rows of one node and kind are repeats if they have this in common.
     pub likeness: String,
+    /// What it quotes or measures, and whether its repeats differ in that.
+    pub detail: String,
+    pub varies: bool,
     /// The times of the earlier rows that it stands for, the latest first.
     pub repeats: Vec<Millis>,
     /// Whether no later line shows the node running.
@@ -51,8 +54,21 @@ impl Row {
         time: Millis,
         head: Statement,
     ) -> Row {
-        let (likeness, repeats, is_down, is_inferred, rest) = Default::default();
-        Row { node, kind, weight, time, likeness, repeats, is_down, is_inferred, head, rest }
+        let (likeness, detail, varies, repeats, is_down, is_inferred, rest) = Default::default();
+        Row {
+            node,
+            kind,
+            weight,
+            time,
+            likeness,
+            detail,
+            varies,
+            repeats,
+            is_down,
+            is_inferred,
+            head,
+            rest,
+        }
     }
 }
 
@@ -71,7 +87,7 @@ impl<'a> Writer<'a> {
         let disks = events.iter().filter(|it| it.what == What::DiskFails && goes_on(it));
         all.extend(
             faults
-                .map(|it| self.inferred(it))
+                .map(|it| self.with_end(it))
                 .chain(disks.map(|it| self.with_cause(it, Weight::Fatal))),
         );
         all.extend(remarks.iter().rfind(|it| it.kind == Kind::Deleted).and_then(|it| {
@@ -87,6 +103,7 @@ impl<'a> Writer<'a> {
             let is_near = |it: &&mut Row| it.repeats.last().unwrap_or(&it.time) - row.time < DAY;
             if let Some(later) = rows.get_mut(*index).filter(is_near) {
                 later.repeats.push(row.time);
+                later.varies |= later.detail != row.detail;
             } else {
                 *index = rows.len();
                 rows.push(row);
@@ -97,7 +114,9 @@ impl<'a> Writer<'a> {
 
     pub(super) fn row(&self, row: &Row) -> Statement {
         let times = count(row.repeats.len() + 1);
-        let repeats = row.repeats.last().map(|first| self.t.repeats(&times, &self.time(*first)));
+        let sentence =
+            if row.varies { IncidentTexts::similar_events } else { IncidentTexts::repeats };
+        let repeats = row.repeats.last().map(|first| sentence(self.t, &times, &self.time(*first)));
         let told = row.head.clone().and(repeats.unwrap_or_default(), []);
         let failed = (row.weight >= Weight::Trouble).then_some(row.time);
         let is_urgent = row.is_down || row.weight == Weight::Fatal && !row.is_inferred;
@@ -130,7 +149,8 @@ impl<'a> Writer<'a> {
         let Statement { text, places, .. } = quote(cause);
         let told =
             said(self.t.with_error(&self.time(event.time), &self.own(event).1, &text), places);
-        Row { head: told.and(self.meaning(&text), [event.place]), likeness: cause.cause(), ..row }
+        let head = told.and(self.meaning(&text), [event.place]);
+        Row { head, likeness: cause.cause(), detail: text, ..row }
     }
 
     fn around(&self, event: &Event) -> impl Iterator<Item = &'a Event> {
@@ -172,9 +192,15 @@ impl<'a> Writer<'a> {
         let weight = if fault.cause == Cause::Crash { Weight::Fatal } else { Weight::Trouble };
         let time = fault.earliest.unwrap_or(fault.time);
         let row = Row::new(Some(fault.node), kind, weight, time, said(text, [fault.place]));
-        let end = fault.end.filter(|_| fault.is_inferred() && fault.cause != Cause::Unknown);
-        let rest = said(end.map(|end| t.lasted_until(&self.time(end))).unwrap_or_default(), []);
         let is_down = fault.stops_it() && fault.ready.is_none();
-        Row { rest, is_down, is_inferred: fault.is_inferred(), ..row }
+        Row { detail: what, is_down, is_inferred: fault.is_inferred(), ..row }
+    }
+
+    /// The end comes before the repeats, so that it isn't read as the end of them all.
+    fn with_end(&self, fault: &Fault) -> Row {
+        let row = self.inferred(fault);
+        let end = fault.over_by().filter(|_| fault.is_inferred());
+        let over = end.map(|end| self.t.was_over(&self.time(end)));
+        Row { head: row.head.and(over.unwrap_or_default(), []), ..row }
     }
 }

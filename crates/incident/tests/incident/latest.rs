@@ -7,7 +7,7 @@ use highwater_words::Lang;
 
 /// Each case, what its first sentence has, and what its verdict has or, after `!`, lacks.
 #[rustfmt::skip]
-const ANSWERS: [(&str, &[&str], &[&str]); 23] = [
+const ANSWERS: [(&str, &[&str], &[&str]); 25] = [
     ("heap.log", &["broker 1", "OutOfMemoryError: Java heap space"], &["!no loss"]),
     ("exit-137.log", &["exited with code 137", "was killed"], &["!no loss"]),
     ("offsets-topic.log", &["`__consumer_offsets` couldn't", "no consumer group"], &[]),
@@ -16,13 +16,13 @@ const ANSWERS: [(&str, &[&str], &[&str]); 23] = [
     ("container-off.log", &["down for 20 h"], &[]),
     ("last-night-missing.log", &["failed to start", "Map failed", "6 times"], &["open files"]),
     ("same-cause-again.log", &["02-20 03:08", "No space left", "4 times"], &["02-03 08:10:00"]),
-    ("zookeeper-gone.log", &["ZooKeeper", "25 times in 24 h", "until the logs end"], &[]),
+    ("zookeeper-gone.log", &["ZooKeeper", "02-04 09:10:03", "25 times"], &["!went on"]),
     ("wrong-wipe.log", &["were lost"], &["committed. At 11:12:03, broker 1 started with"]),
     ("at-7-again.log", &["empty log directory"], &["afterwards. At 2026-02-03 08:15:01", "!at 7"]),
     ("journal.log", &["broker 4", "02:30:00", "status=9/KILL", "04:30:01"], &[]),
     ("three-containers.log", &["broker 2", "code 137"], &["!shop", "!giving up"]),
     ("segfault.log", &["03:00:00", "A fatal error has been detected"], &[]),
-    ("slow-stop.log", &["began to shut down", "code 137", "down for 30 min"], &[]),
+    ("slow-stop.log", &["began to shut down", "code 137", "29.8 min after its last"], &[]),
     ("heap-loop.log", &["02:05:00", "Java heap space", "5 times"], &[]),
     ("preflight-loop.log", &["Zookeeper"], &["last line at 08:15:00", "back at 12:00:06"]),
     ("old-halt.log", &["SSL handshake failed", "12 times"], &["Too many open files"]),
@@ -31,6 +31,8 @@ const ANSWERS: [(&str, &[&str], &[&str]); 23] = [
     ("halts-again.log", &["05:00:30", "stopped itself"], &["!Its last line"]),
     ("pod.log", &["broker 0", "Killed"], &[]),
     ("wrong-password.log", &["broker 1"], &["Failed authentication", "3 times", "!MemberId"]),
+    ("two-nodes.log", &[], &["node 3", "like this one were logged 5 times", "!node 2", "!went on"]),
+    ("slow-shutdown.log", &["began to shut down"], &["!working leader"]),
 ];
 
 fn files(name: &str) -> Files {

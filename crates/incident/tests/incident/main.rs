@@ -3,6 +3,7 @@
 mod answers;
 mod archives;
 mod cases;
+mod claims;
 mod evidence;
 mod forms;
 mod latest;
