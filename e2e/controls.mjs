@@ -249,6 +249,7 @@ export const ui = {
   playFinding: by("play-finding"),
   playError: by("play-error"),
   playExample: by("play-example"),
+  chooseQuestion: by("choose-question"),
   playAgain: by("play-again"),
   openSetup: by("open-setup"),
   backToFiles: by("back-to-files"),

@@ -64,6 +64,16 @@ test("a question gets a sentence and then an example, in its own language", asyn
   await shows(page, "group.id");
 });
 
+test("several sentences get three questions, and a chosen one gets its answer", async ({ page, url }) => {
+  await open(page, url);
+  await bring(page, "body", "We run three brokers. Now the consumers stop whenever one broker is down.");
+  await entry(page, "Choose one of these questions");
+  assert.equal(await page.locator(ui.chooseQuestion).count(), 3);
+  assert.doesNotMatch(await page.textContent(WORKSPACE), /__consumer_offsets/);
+  await use(page, ui.chooseQuestion).click();
+  await entry(page, "__consumer_offsets");
+});
+
 test("a search that finds no example offers to look the text up", async ({ page, url }) => {
   await open(page, url);
   await use(page, ui.findScript).fill("SaslAuthenticationException");

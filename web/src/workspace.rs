@@ -258,6 +258,7 @@ impl Workspace {
         match does {
             Does::Play(fragment) => self.engine.send(Msg::Play(fragment.clone())),
             Does::ApplyPatch => self.apply(),
+            Does::Ask(question) => self.look_up(question.clone()),
             Does::Replay => {
                 self.status = i18n::texts(self.lang()).replaying.to_owned();
                 self.charts.1.ask(Query::Replay, |view| {

@@ -3,7 +3,7 @@
 
 use crate::failure::Failure;
 use crate::files::{self, ReadError};
-use crate::{Answer, json};
+use crate::{Answer, json, terminal};
 use clap::Args;
 use highwater_lookup::{Entry, Headings, Reply, Written};
 use highwater_scenario::Lang;
@@ -95,12 +95,17 @@ fn list(as_json: bool, lang: Lang, out: &mut impl Write) -> io::Result<()> {
 }
 
 /// The script of the first entry, or else of the best example.
-fn script(Reply { answer, sentence, .. }: &Reply) -> Result<&str, Failure> {
+fn script(reply: &Reply) -> Result<&str, Failure> {
+    let answer = &reply.answer;
     let first = answer.entries.first();
     let example = first.map_or(answer.examples.first(), |entry| entry.example.as_ref());
     example.map(|example| example.script.as_str()).ok_or_else(|| {
+        if !reply.choices.is_empty() {
+            let offer = reply.lead().unwrap_or_default().trim_end_matches(['.', '。']);
+            return Failure::new(offer.to_owned(), reply.choices.join(" "));
+        }
         let why = first.and_then(|entry| entry.no_example.as_deref());
-        let why = why.or(sentence.as_deref()).unwrap_or_default();
+        let why = why.or(reply.sentence.as_deref()).unwrap_or_default();
         Failure::from(why.trim_end_matches(['.', '。']).to_owned())
     })
 }
@@ -110,6 +115,9 @@ pub fn print(reply: &Reply, out: &mut impl Write) -> io::Result<()> {
     reply.closest.iter().try_for_each(|question| writeln!(out, "{question}"))?;
     if let Some(lead) = reply.lead() {
         writeln!(out, "{lead}{}", if answer.is_empty() { "" } else { "\n" })?;
+    }
+    for question in &reply.choices {
+        writeln!(out, "  highwater lookup {}", terminal::word(&question.replace('`', "")))?;
     }
     if let [first, others @ ..] = answer.entries.as_slice() {
         print_entry(first, headings, out)?;

@@ -23,6 +23,16 @@ pub struct Reply {
     /// The answer to a question in words.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sentence: Option<String>,
+    /// Stored questions to choose from, if none fits closely or the text has several sentences.
+    /// Nothing is answered then.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub choices: Vec<String>,
+    /// What is shown above them.
+    #[serde(skip)]
+    offer: Option<String>,
+    /// The words of a button that chooses one.
+    #[serde(skip)]
+    pub choose: String,
     /// A sentence that quotes an innermost exception which no entry explains.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unknown: Option<String>,
@@ -35,12 +45,13 @@ pub struct Reply {
 impl Reply {
     /// Whether nothing fits.
     pub fn is_empty(&self) -> bool {
-        self.sentence.is_none() && self.answer.is_empty()
+        self.sentence.is_none() && self.choices.is_empty() && self.answer.is_empty()
     }
 
-    /// What comes before the entries and examples.
+    /// What comes before the entries, examples or choices.
     pub fn lead(&self) -> Option<&str> {
-        self.sentence.as_deref().or(self.unknown.as_deref().filter(|_| !self.is_explained))
+        let unknown = self.unknown.as_deref().filter(|_| !self.is_explained);
+        self.sentence.as_deref().or(self.offer.as_deref()).or(unknown)
     }
 
     /// What comes after the entries.
@@ -154,7 +165,12 @@ pub fn ask(text: &str, lang: Lang) -> Reply {
     let examples = fit.examples.into_iter().map(|preset| worked(preset, lang)).filter(is_new);
     let examples = examples.take(EXAMPLES_MAX).collect();
     let question = fit.question.filter(|_| !is_error);
+    let choices = fit.choices.into_iter().filter(|_| !is_error).map(str::to_owned);
+    let choices: Vec<String> = choices.collect();
     Reply {
+        offer: (!choices.is_empty()).then(|| shared("offer", lang)),
+        choices,
+        choose: shared("choose", lang),
         question: question.map(str::to_owned),
         closest: question.map(|it| shared("closest", lang).replace("{}", it)),
         sentence: fit.sentence.filter(|_| !is_error),

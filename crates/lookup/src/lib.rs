@@ -1,5 +1,5 @@
 //! Kafka's errors and alerts: which ones a pasted text names, and what they mean. Questions in
-//! words get a short answer.
+//! words get a short answer, or questions to choose from.
 //!
 //! **Internal:** only Highwater's tool and page use this crate, and any release may change it.
 //!
@@ -13,10 +13,12 @@
 #![doc(hidden)]
 
 mod answer;
+mod candidate;
 mod catalogue;
 mod chinese;
 mod entry;
 mod exception;
+mod names;
 mod question;
 mod scan;
 mod sections;

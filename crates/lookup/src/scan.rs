@@ -18,6 +18,9 @@ const CODE_PREFIXES: [&str; 2] = ["rd_kafka_resp_err_", "err_"];
 /// Exporters join a metric's JMX name to one of these, its type and its unit.
 const METRIC_PREFIXES: [&str; 2] = ["kafka_", "aws_kafka_"];
 const METRIC_PIECES_MAX: usize = 10;
+/// A name follows these words.
+const NAMED: [&str; 6] = ["topic", "partition", "group", "groupid", "clientid", "host"];
+const NAME_WORDS_MAX: usize = 10;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Found {
@@ -106,6 +109,9 @@ fn in_line(words: &[Word], depth: &mut usize) -> Vec<Found> {
             mark = mark.or(client);
             continue;
         };
+        if is_within_name(words, at, spelling.pattern.size()) {
+            continue;
+        }
         taken = at + spelling.pattern.lead();
         let is_message = spelling.pattern.size() >= MESSAGE_WORDS;
         add(&mut all, Found { error, client, depth: *depth, is_message });
@@ -116,6 +122,15 @@ fn in_line(words: &[Word], depth: &mut usize) -> Vec<Found> {
     }
     all.iter_mut().for_each(|found| found.client = found.client.or(mark));
     all
+}
+
+/// Whether so many words are part of a name with hyphens, as in `topic too-many-open-files`.
+fn is_within_name(words: &[Word], at: usize, size: usize) -> bool {
+    let is_joined = |word: &Word| word.sign == Some('-');
+    let earlier = words[..at].iter().rev().take(NAME_WORDS_MAX).find(|word| !is_joined(word));
+    size > 1
+        && earlier.is_some_and(|word| NAMED.contains(&word.text))
+        && words[at..].iter().take(size - 1).all(is_joined)
 }
 
 /// Whether the words introduce the cause of an exception, as Java and Spring do.

@@ -2,7 +2,6 @@
 
 use crate::chinese::simplified;
 use crate::sections::sections;
-use highwater_scenario::keys;
 use highwater_words::is_ideograph;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -20,6 +19,7 @@ pub struct Term {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Kind {
     Filler,
+    Task,
     Thing,
     Unknown,
     Common,
@@ -28,6 +28,10 @@ pub enum Kind {
 }
 
 impl Term {
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
     /// How much it says about the subject of a question.
     pub fn weight(&self) -> usize {
         match self.kind {
@@ -44,6 +48,7 @@ static PHRASES: LazyLock<BTreeMap<String, Term>> = LazyLock::new(|| {
     for section in sections(include_str!("../catalogue/vocabulary.txt")) {
         let kind = match section.id {
             "fillers" => Kind::Filler,
+            "tasks" => Kind::Task,
             "things" => Kind::Thing,
             "common" => Kind::Common,
             "telling" => Kind::Telling,
@@ -58,23 +63,31 @@ static PHRASES: LazyLock<BTreeMap<String, Term>> = LazyLock::new(|| {
     phrases
 });
 
-/// Makes one word of each identifier, such as `Local_Inconsistent`, since its parts are no prose.
-/// Kafka's own settings, topics and terms stay as they are.
-pub fn with_whole_names(text: &str) -> String {
-    const JOINTS: [char; 3] = ['_', '.', ':'];
-    let words = text.split_inclusive(|c: char| !c.is_ascii_alphanumeric() && !JOINTS.contains(&c));
-    let whole = |word: &str| {
-        let name = word.trim_matches(|c: char| !c.is_ascii_alphanumeric());
-        let is_term = name == name.to_lowercase() && PHRASES.contains_key(&pieces(name).join(" "));
-        let is_own = is_term || keys::find(name).is_some() || word.starts_with("__");
-        let stays = is_own || !name.starts_with(char::is_alphabetic);
-        if stays { word.to_owned() } else { word.replace(name, &name.replace(JOINTS, "")) }
-    };
-    words.map(whole).collect()
+pub fn weight(terms: &[Term]) -> usize {
+    terms.iter().map(Term::weight).sum()
+}
+
+pub fn is_phrase(text: &str) -> bool {
+    PHRASES.contains_key(&pieces(text).join(" "))
+}
+
+/// Whether it is a phrase or a part of one, as `in-sync` is.
+pub fn is_within_phrase(text: &str) -> bool {
+    let part = format!(" {} ", pieces(text).join(" "));
+    PHRASES.keys().any(|phrase| format!(" {phrase} ").contains(&part))
+}
+
+/// Whether it asks how to do something, or what is wrong.
+pub fn has_task(text: &str) -> bool {
+    all_terms(text).iter().any(|term| term.kind == Kind::Task)
 }
 
 /// Each term of a text once, without fillers and numbers. The longest phrase counts.
 pub fn terms(text: &str) -> Vec<Term> {
+    all_terms(text).into_iter().filter(|term| term.kind > Kind::Task).collect()
+}
+
+fn all_terms(text: &str) -> Vec<Term> {
     let (pieces, mut terms) = (pieces(text), Vec::new());
     let mut rest = pieces.as_slice();
     while let Some(first) = rest.first() {
@@ -82,7 +95,7 @@ pub fn terms(text: &str) -> Vec<Term> {
         let known = lengths.find_map(|n| Some((n, PHRASES.get(&rest[..n].join(" "))?.clone())));
         let (length, term) =
             known.unwrap_or_else(|| (1, Term { name: first.clone(), kind: Kind::Unknown }));
-        if term.kind != Kind::Filler && !terms.contains(&term) {
+        if !terms.contains(&term) {
             terms.push(term);
         }
         rest = &rest[length..];
@@ -103,6 +116,10 @@ fn pieces(text: &str) -> Vec<String> {
 
 /// The same for `stop`, `stops` and `stopped`, or for `retry` and `retries`.
 fn stem(mut word: &str) -> String {
+    // Its stem would be that of `sync`.
+    if word == "since" {
+        return word.to_owned();
+    }
     for ending in ["s", "ing", "ed", "e"] {
         word = word.strip_suffix(ending).filter(|rest| rest.len() >= 3).unwrap_or(word);
     }

@@ -23,7 +23,7 @@ pub struct Word<'a> {
     /// ASCII letters, digits and `_`.
     pub text: &'a str,
     /// A colon or closing bracket after it. These tell `Local: Timed out` and
-    /// `[7] Request Timed Out` from prose.
+    /// `[7] Request Timed Out` from prose. Or a hyphen, which joins the words of a name.
     pub sign: Option<char>,
 }
 
@@ -61,7 +61,7 @@ pub fn words(line: &str) -> impl Iterator<Item = Word<'_>> {
     let separates = |c: char| !c.is_ascii_alphanumeric() && c != '_';
     let words = line.split_inclusive(separates).map(move |piece| Word {
         text: piece.trim_end_matches(separates),
-        sign: piece.chars().next_back().filter(|c| matches!(c, ':' | ']')),
+        sign: piece.chars().next_back().filter(|c| matches!(c, ':' | ']' | '-')),
     });
     words.filter(|word| !word.text.is_empty())
 }
@@ -72,7 +72,8 @@ pub struct Pattern(Vec<Vec<(String, Option<char>)>>);
 
 impl Pattern {
     pub fn new(spelling: &str) -> Pattern {
-        let run = |run| words(run).map(|word| (word.text.to_owned(), word.sign)).collect();
+        let own = |word: Word| (word.text.to_owned(), word.sign.filter(|sign| *sign != '-'));
+        let run = |run| words(run).map(own).collect();
         Pattern(plain(spelling).split('*').map(run).collect())
     }
 

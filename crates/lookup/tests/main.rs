@@ -107,21 +107,23 @@ fn a_retry_is_not_called_safe_after_a_timeout() {
 }
 
 #[test]
-fn a_long_description_is_answered() {
+fn a_long_description_gets_three_questions_and_no_answer() {
     let text = "We have run three brokers in our office since last spring, and all was well.\n\
         Yesterday a colleague pulled the wrong cable, and nobody noticed until the morning.\n\
         Now the consumers stop whenever one broker is down. Thanks for any ideas.";
-    assert_eq!(lookup(text, Lang::En).examples[0].id.as_deref(), Some("coordinator-down"));
+    let reply = ask(text, Lang::En);
+    assert_eq!(reply.choices.len(), 3);
+    assert_eq!(reply.choices[0], "Why do consumers stop when one broker is down?");
+    assert!(reply.sentence.is_none() && reply.question.is_none() && reply.answer.is_empty());
 }
 
 #[test]
 fn an_answer_comes_with_the_question_that_it_is_for() {
-    let restart = "We restart the brokers every Sunday, and then the consumer receives everything \
-                   instead of only new records";
     for (text, question) in [
-        (restart, "How do I restart or upgrade brokers safely?"),
-        ("Does Kafka write to disk before it acknowledges?", "What does `acks` mean?"),
-        ("How long does a leader election take?", "Which replica is elected leader?"),
+        (
+            "Does Kafka write to disk before it acknowledges?",
+            "Is a record on disk when it is acknowledged?",
+        ),
         ("the broker's disk is full", "What if a broker's disk is full?"),
         ("what is read_committed?", "Why does an open transaction hold consumers back?"),
     ] {

@@ -71,6 +71,8 @@ pub enum Does {
     /// The same for the replay of the logs, which takes a while to make.
     Replay,
     ApplyPatch,
+    /// Looks this question up.
+    Ask(String),
 }
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
