@@ -2,7 +2,10 @@
 
 mod labels;
 mod nodes;
+mod part;
 mod topics;
+
+pub use part::Servers;
 
 use crate::note::Problem;
 use crate::reader::Reader;

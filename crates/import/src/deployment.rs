@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 const MORE_REPLICAS: &str = "more replicas";
 const FEWER_REPLICAS: &str = "fewer replicas";
 
-const OF_NODES: &[&str] = &[
+pub const OF_NODES: &[&str] = &[
     "default.replication.factor",
     "offsets.topic.replication.factor",
     "transaction.state.log.replication.factor",
@@ -65,6 +65,8 @@ const SAFE: &[(Tool, &[&str])] = &[
 pub enum Tool {
     /// Any that replaces containers, if the files don't show their data on a persistent volume.
     WithoutVolume,
+    /// Amazon MSK, if the cluster stays on one revision of its configuration. An edit makes another.
+    PinnedRevision(Option<u32>),
     /// Terraform's `aws_msk_topic`.
     MskTopic,
     /// Terraform's `kafka_topic`.
@@ -72,6 +74,8 @@ pub enum Tool {
     /// The same with Mongey's provider since 0.3, and Kafka since 2.4.
     ReassigningTopic,
     StrimziTopic,
+    /// Any that this word of the files tells not to apply an edit.
+    Held(&'static str),
     Unknown,
     /// A command that creates a topic unless it exists.
     Creator,
@@ -100,10 +104,27 @@ pub enum Risk {
     Of(Tool),
     /// `acks=all` may stop the writes to an existing topic.
     Acks,
+    /// It lowers a replication factor or a minimum, or allows more risk.
+    Weaker,
 }
 
 pub fn replicas(old: usize, new: usize) -> &'static str {
     if new > old { MORE_REPLICAS } else { FEWER_REPLICAS }
+}
+
+fn pin(revision: Option<u32>) -> String {
+    revision.map_or("revision".to_owned(), |number| format!("revision = {number}"))
+}
+
+impl Tool {
+    /// What a pass takes for granted, if this tool lets the cluster differ from the files.
+    pub fn assumption(self, t: &DrillTexts) -> Option<String> {
+        match self {
+            Tool::PinnedRevision(number) => Some(t.assumes_revision(&pin(number))),
+            Tool::Held(name) => Some(t.assumes_applied(name)),
+            _ => None,
+        }
+    }
 }
 
 impl Deployment {
@@ -130,7 +151,10 @@ impl Risk {
             Risk::Of(Tool::MskTopic) => t.risk_msk_topic(change),
             Risk::Of(Tool::TerraformTopic) => t.risk_terraform_topic(change),
             Risk::Of(Tool::StrimziTopic) => t.risk_strimzi_topic(change),
+            Risk::Of(Tool::PinnedRevision(number)) => t.risk_revision(&pin(number), change),
+            Risk::Of(Tool::Held(name)) => t.risk_held(name, change),
             Risk::Of(_) => t.risk_unknown(change),
+            Risk::Weaker => t.risk_weaker(change),
             Risk::Acks => t.risk_acks(change),
         }
     }

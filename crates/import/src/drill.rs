@@ -12,15 +12,18 @@ mod example;
 mod findings;
 mod notation;
 mod noted;
+pub(crate) mod part;
 mod remarks;
 mod report;
 mod restart;
 pub(crate) mod rollout;
 mod subject;
 mod trials;
+pub(crate) mod weakening;
 mod wording;
 
 pub use baseline::{Baseline, BaselineFinding};
+pub(crate) use notation::step;
 pub use report::*;
 
 use crate::{Input, Setup};
@@ -83,6 +86,7 @@ pub(crate) fn report(
     options: &Options,
     purpose: Purpose,
 ) -> Result<DrillReport, UnknownNode> {
+    let setup = &*part::with_usual_brokers(setup);
     let mut cluster = Cluster::of(setup);
     let known = || crate::script::ranges(setup.nodes.iter().map(|node| node.id.value));
     let index =
@@ -122,7 +126,7 @@ pub(crate) fn report(
         report.headline = words.texts.cannot_tell_one.to_owned();
     }
     if report.passed && report.doubts.is_empty() {
-        report.covers = vec![words.covered(), words.texts.code_can_differ.to_owned()];
+        report.covers = words.covers();
     }
     if doubts.notes.is_empty() {
         report.remarks = remarks::of(&report.findings, &changes);
@@ -131,7 +135,9 @@ pub(crate) fn report(
             report.remarks.insert(0, remark);
         }
     }
-    if doubts.notes.is_empty() && report.cannot_tell.is_empty() && has_quorum {
+    report.remarks.extend(remarks::of_storage(setup, lang));
+    let is_whole = doubts.notes.is_empty() && !part::is_part(setup);
+    if is_whole && report.cannot_tell.is_empty() && has_quorum {
         report.outcomes = words.outcomes(&trials);
         report.outcomes.extend(zookeepers_outcome);
         report.restart = words.restart(restart::groups(&cluster), &trials);

@@ -21,7 +21,7 @@ mod properties;
 mod quarkus;
 mod reassignment;
 mod script;
-mod server;
+pub mod server;
 mod spring;
 mod strimzi;
 mod terraform;

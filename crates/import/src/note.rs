@@ -87,6 +87,8 @@ pub enum Problem {
     #[doc(hidden)] Unpaired { clusters: String },
     #[doc(hidden)] PoolTwice { name: String },
     #[doc(hidden)] NoSuchKafka { file: String, name: String },
+    #[doc(hidden)] PartOfCluster { name: &'static str },
+    #[doc(hidden)] EphemeralMetadata,
 }
 
 /// What a note leaves open that can decide a drill. Each includes those before it.
@@ -123,6 +125,7 @@ impl Note {
             Unsafe { .. } | NoCluster | BrokersAssumed { .. } => Some(Doubt::Beside),
             UnusableVolume | OtherClusterId | RemovesData => Some(Doubt::Beside),
             OtherChart { .. } | Overridden { .. } | NoSuchKafka { .. } => Some(Doubt::Beside),
+            PartOfCluster { .. } => Some(Doubt::Beside),
             CutShort { .. } => Some(Doubt::Value),
             UnknownImage | NotFollowed { .. } => Some(Doubt::Defaults),
             NeedsFile { name } if !name.contains(".y") => Some(Doubt::Defaults),
@@ -143,6 +146,7 @@ impl Note {
         use Problem::{Groups, NoCoordinator, OneZooKeeper, TooFewBrokers};
         matches!(self.problem, NoCoordinator { .. } | TooFewBrokers { .. } | Groups | OneZooKeeper)
             || matches!(self.problem, Problem::UnknownVoters { .. } | Problem::OutsideVolume)
+            || self.problem == Problem::EphemeralMetadata
     }
 
     /// `compose.yml:12: ...`
@@ -157,6 +161,11 @@ impl Note {
 }
 
 impl Problem {
+    /// Of the storage of brokers, or else of controllers or ZooKeeper.
+    pub(crate) fn ephemeral(is_broker: bool) -> Problem {
+        if is_broker { Problem::Ephemeral } else { Problem::EphemeralMetadata }
+    }
+
     /// Its kind and the name that it is about, in no language. Baselines store this.
     pub(crate) fn id(&self) -> String {
         let is_label = matches!(self, Problem::NoSuchKafka { .. });
@@ -242,6 +251,8 @@ impl Problem {
             Problem::Unpaired { clusters } => t.unpaired(clusters),
             Problem::PoolTwice { name } => t.pool_twice(name),
             Problem::NoSuchKafka { file, name } => t.no_such_kafka(file, name),
+            Problem::PartOfCluster { name } => t.part_of_cluster(name),
+            Problem::EphemeralMetadata => t.ephemeral_metadata.into(),
         }
     }
 }

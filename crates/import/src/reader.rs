@@ -1,6 +1,7 @@
 //! What has been read so far. Each format adds to it, and `complete` makes a setup of it.
 
 use crate::allowed::{Level, is_legal_topic};
+use crate::complete::Servers;
 use crate::deployment::Tool;
 use crate::formats::deciding;
 use crate::note::{Doubt, Note, Problem};
@@ -63,6 +64,7 @@ pub struct Reader {
     pub voter_lists: Vec<Setting>,
     /// The number of addresses in `controller.quorum.bootstrap.servers`.
     pub voter_count: Option<(usize, Place)>,
+    pub named: Servers,
     /// The brokers that a listing shows to be running.
     pub running: BTreeSet<u32>,
     /// How many racks a file asks for without naming them.
@@ -105,13 +107,22 @@ impl Reader {
             let is_first_doubt = || note.doubt() > self.notes.iter().filter_map(Note::doubt).max();
             let decides = matches!(
                 note.problem,
-                Problem::OneZooKeeper | Problem::OutsideVolume | Problem::UnknownVoters { .. }
+                Problem::OneZooKeeper
+                    | Problem::OutsideVolume
+                    | Problem::UnknownVoters { .. }
+                    | Problem::PartOfCluster { .. }
+                    | Problem::EphemeralMetadata
             );
             if *count > NOTES_OF_FILE_MAX && !decides && !is_first_doubt() {
                 return;
             }
         }
         self.notes.push(note);
+    }
+
+    /// Takes back the notes that turned out to be wrong.
+    pub fn forget(&mut self, is_wrong: impl Fn(&Problem) -> bool) {
+        self.notes.retain(|note| !is_wrong(&note.problem));
     }
 
     /// Notes that ZooKeeper has fewer than three servers, if the nodes use it.
@@ -151,15 +162,24 @@ impl Reader {
     /// Whether a node that wasn't read doesn't exist. It could be in a line that was skipped, or
     /// in a file that the others name.
     pub fn knows_all_nodes(&self) -> bool {
+        let needs_file = |note: &Note| matches!(note.problem, Problem::NeedsFile { .. });
+        self.has_all_nodes && !self.has_unread_nodes() && !self.notes.iter().any(needs_file)
+    }
+
+    /// Whether a note says already that the nodes aren't known.
+    pub fn has_unread_nodes(&self) -> bool {
         use Format::{Compose, HelmValues, Kubernetes, Msk, Strimzi};
         let with_nodes = [Compose, Strimzi, HelmValues, Msk, Kubernetes];
-        self.has_all_nodes
-            && !with_nodes.into_iter().any(|format| self.has_skipped_lines(format))
-            && !self.notes.iter().any(|note| match note.problem {
-                Problem::NeedsFile { .. } => true,
+        with_nodes.into_iter().any(|format| self.has_skipped_lines(format))
+            || self.notes.iter().any(|note| match note.problem {
                 Problem::UnreadableLine | Problem::UnreadableRest => false,
                 _ => note.doubt() == Some(Doubt::Nodes),
             })
+    }
+
+    /// Whether a note says that the files show only a part of a cluster.
+    pub fn is_part(&self) -> bool {
+        self.notes.iter().any(|note| matches!(note.problem, Problem::PartOfCluster { .. }))
     }
 
     /// Whether a note says that there may be nodes which weren't read.

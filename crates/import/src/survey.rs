@@ -9,6 +9,7 @@ mod merge;
 mod patch;
 mod render;
 mod unread;
+mod workloads;
 
 pub use baseline::Known;
 pub use patch::Patch;
@@ -88,8 +89,9 @@ pub fn sources(inputs: &[Input]) -> Vec<Source> {
 
 /// Whether a file in a folder is worth a closer look. Most files of a repository are not.
 pub fn may_matter(input: &Input) -> bool {
-    const MARKS: [&str; 17] = [
+    const MARKS: [&str; 18] = [
         "ENV ",
+        "port: 2181",
         "env:",
         "java ",
         "docker compose ",

@@ -5578,6 +5578,8 @@ import-unattached = this configuration has no effect: the cluster doesn't name i
 import-unusable-volume = the volume for this node's data is read-only, or another node uses the same folder, so Kafka may not start. Give each node its own writable folder
 import-other-cluster-id = the nodes have different cluster ids, so they may not form one cluster. Give all of them the same id
 import-removes-data = this command may delete the node's data at every start. Take `rm` out of it
+import-part-of-cluster = `{ $name }` names servers that these files don't run, so they show only a part of a cluster. Give Highwater a listing of it together with them: the output of `kafka-topics --describe` and `kafka-broker-api-versions`
+import-ephemeral-metadata = this storage holds the cluster's metadata, and doesn't outlast its pod. If these pods are replaced together, the metadata is lost
 
 ## What single failures do to a setup
 
@@ -5846,6 +5848,19 @@ drill-code-can-differ = Code can create other topics, and set its own `acks`. To
 drill-only-with-transactions = This matters only if a program uses transactions. No producer in the files has a `transactional.id`.
 drill-without-transactions = Transactions: they stop with their partition of `__transaction_state`, which the files don't show. If you use them, add that topic's listing.
 drill-get-steps = No edit is safe as a patch. For the changes as steps, run: { $command }
+drill-part-of-cluster = a part of a cluster
+drill-keep-metadata = Give these pods persistent storage.
+drill-risk-weaker = This can leave fewer copies of a record, so no patch does it. Check first that the files show all your brokers. { $change }
+# $pin, $change
+drill-risk-revision = The cluster's configuration is pinned by `{ $pin }`, so this edit alone changes nothing. It makes a new revision: move the cluster to that one too. { $change }
+# $name, $change
+drill-risk-held = `{ $name }` can keep your deployment from applying this edit. Make sure that it reaches the cluster. { $change }
+drill-assumes-revision = The cluster's configuration is pinned by `{ $pin }`. This assumes that the text in the files is that revision.
+drill-assumes-applied = `{ $name }` can keep edits from reaching the cluster. This assumes that it has the settings in the files.
+drill-change-places = In { $places }, write:
+drill-change-each = In each of these places, write:
+drill-default-of-old-client = default of Java before 3.0; the client's version is assumed from the brokers'
+drill-without-client-version = Your client's version: it is assumed from the brokers'. Before 3.0, the default of Java is `acks=1`. Set `acks=all` to be sure.
 
 ## Links to scripts that cannot be read or made
 

@@ -4053,6 +4053,8 @@ import-unattached = 这份配置不起作用：集群没有引用它
 import-unusable-volume = 这个节点的数据卷是只读的，或者另一个节点使用同一目录，Kafka 可能无法启动。请给每个节点一个自己的可写目录
 import-other-cluster-id = 各节点的集群 id 不同，可能无法组成一个集群。请给所有节点相同的 id
 import-removes-data = 这条命令可能在每次启动时删除节点的数据。请去掉其中的 `rm`
+import-part-of-cluster = `{ $name }` 中有这些文件不运行的服务器，因此文件只显示了集群的一部分。请连同这些文件一起提供集群的列表：`kafka-topics --describe` 和 `kafka-broker-api-versions` 的输出
+import-ephemeral-metadata = 这个存储保存集群的元数据，但不会在 pod 被替换后保留。如果这些 pod 同时被替换，元数据就会丢失
 
 ## What single failures do to a setup
 
@@ -4257,6 +4259,17 @@ drill-code-can-differ = 代码可以创建其他主题，也可以自己设置 `
 drill-only-with-transactions = 只有程序使用事务时，这才有影响。文件中的生产者都没有 `transactional.id`。
 drill-without-transactions = 事务：它们依赖 `__transaction_state` 中各自的分区，而文件中没有这个主题。如果使用事务，请加上它的列表。
 drill-get-steps = 没有可以安全写入补丁的修改。要得到修改的步骤，请运行：{ $command }
+drill-part-of-cluster = 集群的一部分
+drill-keep-metadata = 请为这些 pod 配置持久存储。
+drill-risk-weaker = 这项修改可能减少消息保存的份数，因此补丁不会包含它。请先确认文件显示了你的全部 broker。{ $change }
+drill-risk-revision = 集群的配置由 `{ $pin }` 固定，因此只做这项修改不会有任何效果。它会产生新的修订版本，请让集群也改用该版本。{ $change }
+drill-risk-held = `{ $name }` 可能使你的部署工具不应用这项修改。请确认它在集群中生效。{ $change }
+drill-assumes-revision = 集群的配置由 `{ $pin }` 固定。这里假设文件中的内容就是该修订版本。
+drill-assumes-applied = `{ $name }` 可能使修改不在集群中生效。这里假设集群使用的就是文件中的参数。
+drill-change-places = 将 { $places } 改为：
+drill-change-each = 将下列各处分别改为：
+drill-default-of-old-client = 3.0 之前 Java 的默认值；这里假设客户端的版本与 broker 相同
+drill-without-client-version = 客户端的版本：这里假设它与 broker 相同。在 3.0 之前，Java 的默认值是 `acks=1`。为保险起见，请写明 `acks=all`。
 
 ## Links to scripts that cannot be read or made
 

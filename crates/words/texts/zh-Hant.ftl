@@ -4053,6 +4053,8 @@ import-unattached = 這份配置不起作用：叢集沒有引用它
 import-unusable-volume = 這個節點的資料卷是隻讀的，或者另一個節點使用同一目錄，Kafka 可能無法啟動。請給每個節點一個自己的可寫目錄
 import-other-cluster-id = 各節點的叢集 id 不同，可能無法組成一個叢集。請給所有節點相同的 id
 import-removes-data = 這條命令可能在每次啟動時刪除節點的資料。請去掉其中的 `rm`
+import-part-of-cluster = `{ $name }` 中有這些檔案不執行的伺服器，因此檔案只顯示了叢集的一部分。請連同這些檔案一起提供叢集的清單：`kafka-topics --describe` 和 `kafka-broker-api-versions` 的輸出
+import-ephemeral-metadata = 這個儲存空間保存叢集的 metadata，但不會在 pod 被替換後保留。如果這些 pod 同時被替換，metadata 就會遺失
 
 ## What single failures do to a setup
 
@@ -4257,6 +4259,17 @@ drill-code-can-differ = 程式碼可以建立其他 topic，也可以自行設�
 drill-only-with-transactions = 只有程式使用交易時，這才有影響。檔案中的生產者都沒有 `transactional.id`。
 drill-without-transactions = 交易：它們依賴 `__transaction_state` 中各自的 partition，而檔案中沒有這個 topic。如果使用交易，請加上它的清單。
 drill-get-steps = 沒有可以安全寫入修補檔的修改。要取得修改的步驟，請執行：{ $command }
+drill-part-of-cluster = 叢集的一部分
+drill-keep-metadata = 請為這些 pod 設定持久化的儲存空間。
+drill-risk-weaker = 這項修改可能減少訊息保存的份數，因此修補檔不會包含它。請先確認檔案顯示了你的全部 broker。{ $change }
+drill-risk-revision = 叢集的設定由 `{ $pin }` 固定，因此只做這項修改不會有任何效果。它會產生新的修訂版本，請讓叢集也改用該版本。{ $change }
+drill-risk-held = `{ $name }` 可能使你的部署工具不套用這項修改。請確認它在叢集中生效。{ $change }
+drill-assumes-revision = 叢集的設定由 `{ $pin }` 固定。這裡假設檔案中的內容就是該修訂版本。
+drill-assumes-applied = `{ $name }` 可能使修改不在叢集中生效。這裡假設叢集使用的就是檔案中的設定。
+drill-change-places = 將 { $places } 改為：
+drill-change-each = 將下列各處分別改為：
+drill-default-of-old-client = 3.0 之前 Java 的預設值；這裡假設用戶端的版本與 broker 相同
+drill-without-client-version = 用戶端的版本：這裡假設它與 broker 相同。在 3.0 之前，Java 的預設值是 `acks=1`。為保險起見，請寫明 `acks=all`。
 
 ## Links to scripts that cannot be read or made
 

@@ -118,6 +118,8 @@ impl Chosen {
         let applies = |note: &&Note| match &note.problem {
             Problem::TooFewBrokers { topic, .. } => setup.topics.iter().any(|it| it.name == *topic),
             Problem::Groups | Problem::OneZooKeeper | Problem::Unsafe { .. } => false,
+            // No ZooKeeper runs here, wherever the files have it.
+            Problem::PartOfCluster { .. } if !setup.is_kraft() => false,
             _ => !note.place.is_some_and(is_applications),
         };
         for note in setup.notes.iter().chain(&script.notes).filter(applies) {

@@ -105,8 +105,9 @@ fn body(finding: &DrillFinding) -> Vec<String> {
     [finding.details.clone(), change_lines(&finding.changes)].concat()
 }
 
-fn lines(message: &str, text: Option<&String>) -> impl Iterator<Item = String> + use<> {
-    [message.to_owned()].into_iter().chain(text.map(|text| format!("    {text}")))
+fn lines(message: &str, text: Option<&String>) -> Vec<String> {
+    let text = text.into_iter().flat_map(|text| text.lines());
+    [message.to_owned()].into_iter().chain(text.map(|line| format!("    {line}"))).collect()
 }
 
 fn change_lines(changes: &[DrillChange]) -> Vec<String> {

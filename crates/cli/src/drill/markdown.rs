@@ -50,7 +50,7 @@ pub fn write(
     }
     for (message, text) in &patch.steps {
         writeln!(out, "\n{}", page.escaped(message))?;
-        text.iter().try_for_each(|text| writeln!(out, "\n    {text}"))?;
+        text.iter().try_for_each(|text| writeln!(out, "\n    {}", text.replace('\n', "\n    ")))?;
     }
     writeln!(out, "\n<details><summary>{}</summary>", t.details)?;
     page.list(t.tried, &report.outcomes, out)?;

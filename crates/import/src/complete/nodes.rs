@@ -18,6 +18,7 @@ pub fn complete(kafka: Generation, reader: &mut Reader) {
     let is_listed =
         !reader.running.is_empty() || reader.topics.iter().any(|it| !it.partitions.is_empty());
     number(reader);
+    super::part::check(reader);
     // Files of different clusters can disagree. Who has replicas is a broker.
     let partitions = reader.topics.iter().flat_map(|topic| &topic.partitions);
     for id in partitions.flat_map(|partition| &partition.replicas) {
@@ -62,12 +63,16 @@ fn free_id(from: u32, reader: &Reader) -> u32 {
 fn number(reader: &mut Reader) {
     let is_free = |id: &u32| reader.nodes.get(id).is_none_or(|node| !node.is_described);
     let mentioned = reader.nodes.keys().chain(reader.voters.keys()).copied().filter(is_free);
-    let mut mentioned = mentioned.collect::<BTreeSet<u32>>().into_iter();
+    let mut mentioned: BTreeSet<u32> = mentioned.collect();
     let is_kraft = reader.metadata.is_some_and(|metadata| metadata.value == Metadata::KRaft);
     let mut next = if is_kraft { 1 } else { FIRST_GENERATED_ID };
     for mut node in std::mem::take(&mut reader.unnumbered) {
-        next = free_id(next, reader);
-        node.id.value = mentioned.next().unwrap_or(next);
+        // A node that is only a broker would hide a voter that the files lack.
+        let may_vote = node.roles.value != Roles::Broker || node.roles.origin == Origin::Assumed;
+        let fits = |id: &u32| may_vote || !reader.voters.contains_key(id);
+        next = (next..).find(|id| fits(id) && !reader.nodes.contains_key(id)).unwrap_or(next);
+        node.id.value = mentioned.iter().copied().find(fits).unwrap_or(next);
+        mentioned.remove(&node.id.value);
         reader.add_node(node);
     }
 }
@@ -125,7 +130,7 @@ fn assume_brokers(reader: &mut Reader) {
         && reader.metadata.is_none();
     if says_nothing && count == BROKERS_ASSUMED {
         reader.note(None, Problem::NoCluster);
-    } else {
+    } else if !reader.is_part() {
         reader.note(None, Problem::BrokersAssumed { count });
     }
     // With only a client's file, the cluster shouldn't be the weak part.

@@ -64,10 +64,6 @@ impl Changes<'_> {
             Cause::HighMinimum => {
                 let lower = (replicas - 1).max(1);
                 let mut changes = self.set_on_topics(&subjects, MIN_ISR, &lower.to_string());
-                if lower == 1 && brokers > 1 {
-                    // A patch would hide that a broker is missing.
-                    changes = by_hand(changes);
-                }
                 changes.extend((lower == 1).then(|| step(t.rather_add_brokers, None)));
                 changes
             }
@@ -123,7 +119,7 @@ impl Changes<'_> {
             && default.number() < Some(USUAL as u64)
             && sources.contains(&(MIN_ISR, server_setting(cluster.setup, MIN_ISR).origin))
         {
-            changes.extend(self.files.set_on_servers(default.name, &USUAL.to_string()));
+            changes.extend(self.files.raise_on_servers(default.name, USUAL));
         }
         distinct(changes)
     }
@@ -237,7 +233,11 @@ impl Changes<'_> {
     fn set_factor(&self, subject: &Subject, factor: usize) -> Vec<DrillChange> {
         let (files, topic) = (&self.files, &subject.topic);
         let Some(place) = self.own_factor(subject) else {
-            return files.set_on_servers(subject.role.factor_setting(), &factor.to_string());
+            let name = subject.role.factor_setting();
+            return match factor > topic.replication_factor.value as usize {
+                true => files.raise_on_servers(name, factor),
+                false => files.set_on_servers(name, &factor.to_string()),
+            };
         };
         let edit = deployment::replicas(topic.replication_factor.value as usize, factor);
         let risk = topic.settings.deployment().risk(edit);
@@ -427,7 +427,7 @@ fn placed<'a>(cluster: &'a Cluster, members: &Members) -> Vec<&'a Placed> {
 }
 
 /// The same changes as steps, which no patch makes.
-pub fn by_hand(changes: Vec<DrillChange>) -> Vec<DrillChange> {
+fn by_hand(changes: Vec<DrillChange>) -> Vec<DrillChange> {
     changes.into_iter().map(|change| DrillChange { edits: Vec::new(), ..change }).collect()
 }
 

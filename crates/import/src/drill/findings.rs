@@ -3,11 +3,11 @@
 use super::changes::Changes;
 use super::cluster::Cluster;
 use super::doubts::Doubts;
-use super::example;
 use super::report::{DrillCause as Cause, DrillFinding, DrillTopic, DrillWhen as When};
 use super::subject::{Role, Subject, server_setting};
 use super::trials::{Key, Member, Tallies, Tally, Trial};
 use super::wording::Wording;
+use super::{example, part};
 use crate::formats::SMALLRYE;
 use crate::setup::{Origin, Setting};
 use std::collections::{BTreeMap, BTreeSet};
@@ -46,7 +46,9 @@ pub fn of(
         let factor = subject
             .filter(|it| counts && it.unplaced > 0)
             .map(|it| it.topic.replication_factor.origin);
-        if doubts.decide(key.cause, origins.chain(factor)) {
+        let origins = origins.chain(factor);
+        if doubts.decide(key.cause, origins.clone()) || part::may_undo(cluster.setup, key, origins)
+        {
             return None;
         }
         let title = |trials: &[&Trial]| words.title(key, &tally.effect, trials);

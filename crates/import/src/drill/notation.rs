@@ -76,10 +76,19 @@ impl<'a> Files<'a> {
         let origin = match setting.origin {
             Origin::File(place) => at(place),
             Origin::Inferred(place) => t.inferred(&at(place)),
+            Origin::Default("Java") if self.is_of_old_client(setting) => {
+                self.texts.default_of_old_client.to_owned()
+            }
             Origin::Default(name) => t.default_of(name),
             Origin::Assumed | Origin::Chosen => t.assumed.to_owned(),
         };
         self.texts.source(&format!("{}={}", setting.name, setting.value), &origin)
+    }
+
+    /// Whether a client's default is weak only for its version. A script chooses that itself.
+    fn is_of_old_client(&self, setting: &Setting) -> bool {
+        let is_script = self.setup.home.is_some_and(|home| home.notation == Notation::Script);
+        setting.name == "acks" && setting.value != "all" && !is_script
     }
 
     /// Gives the key on a line another value.
@@ -171,9 +180,23 @@ impl<'a> Files<'a> {
 
     /// Gives every node another value for a setting.
     pub fn set_on_servers(&self, name: &'static str, value: &str) -> Vec<DrillChange> {
+        self.replace_on_servers(name, value, &|old| old.value != value)
+    }
+
+    /// The same for the nodes that have a lower one.
+    pub fn raise_on_servers(&self, name: &'static str, value: usize) -> Vec<DrillChange> {
+        self.replace_on_servers(name, &value.to_string(), &|old| old.number() < Some(value as u64))
+    }
+
+    fn replace_on_servers(
+        &self,
+        name: &'static str,
+        value: &str,
+        is_wrong: &dyn Fn(&Setting) -> bool,
+    ) -> Vec<DrillChange> {
         let setup = self.setup;
         let all = setup.nodes.iter().map(|node| &node.settings).chain([&setup.cluster]);
-        let written = all.filter_map(|settings| settings.get(name)).filter(|it| it.value != value);
+        let written = all.filter_map(|settings| settings.get(name)).filter(|it| is_wrong(it));
         let mut changes = self.replace(written.filter_map(|setting| self.edit(setting, value)));
         let is_written =
             |it: Option<&Setting>| it.is_some_and(|it| self.editable(it.origin).is_some());

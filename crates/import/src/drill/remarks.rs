@@ -1,11 +1,13 @@
 //! Weak settings that no tried failure turns into a finding, and what isn't judged at all.
 
-use super::changes::{Changes, by_hand};
+use super::changes::Changes;
 use super::cluster::Cluster;
+use super::notation::step;
+use super::part;
 use super::report::{DrillCause, DrillFinding, DrillRemark};
 use super::subject::{Role, Subject, brokers_for_groups, server_setting};
 use crate::note::Problem;
-use crate::setup::{ClientKind, Notation, Origin, Setting, Topic, UNCLEAN};
+use crate::setup::{Client, ClientKind, Notation, Origin, Setting, Setup, Topic, UNCLEAN};
 use highwater_words::{Lang, texts};
 
 /// A producer with fewer retries, or a shorter time limit, may not outlast a failover.
@@ -57,6 +59,15 @@ pub fn of(findings: &[DrillFinding], changes: &Changes) -> Vec<DrillRemark> {
     remarks
 }
 
+/// Controllers or ZooKeeper servers whose storage goes with their pods.
+pub fn of_storage(setup: &Setup, lang: Lang) -> impl Iterator<Item = DrillRemark> {
+    let notes = setup.notes.iter().filter(|note| note.problem == Problem::EphemeralMetadata);
+    notes.map(move |note| DrillRemark {
+        message: note.message(&setup.files, lang),
+        changes: vec![step(texts(lang).drill.keep_metadata, None)],
+    })
+}
+
 /// If nothing in the files uses transactions, nothing stops for lack of their topic. It is still
 /// the first thing that their next user meets.
 pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> {
@@ -72,6 +83,7 @@ pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> 
     let is_judged = cluster.subjects.iter().any(|subject| subject.role == role);
     if !is_whole
         || is_judged
+        || part::is_part(setup)
         || factor.number()? <= brokers as u64
         || setup.kafka.value.version() < (0, 11, 0)
     {
@@ -82,10 +94,6 @@ pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> 
     if minimum.number()? >= brokers.max(2) as u64 {
         // The minimum comes first: the topic keeps the value with which it was created.
         changes = [files.set_on_servers(minimum.name, "1"), changes].concat();
-        // A patch would hide that a broker is missing.
-        if brokers > 1 {
-            changes = by_hand(changes);
-        }
     }
     let (t, source) = (files.texts, files.source(&factor));
     let message = t.remark(&source, t.needs_more_brokers);
@@ -107,10 +115,19 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
         let mut resets = members.filter_map(|client| client.setting("auto.offset.reset"));
         resets.any(|reset| reset.value == value)
     };
+    let relies_on_version = |client: &Client| {
+        let acks = client.settings.get("acks").filter(|it| it.origin == Origin::Default("Java"));
+        // With idempotence, every version waits for all replicas.
+        let idempotence = client.settings.get("enable.idempotence");
+        client.origin != Origin::Assumed
+            && acks.is_some_and(|it| it.value == "all")
+            && idempotence.is_none_or(|it| it.value != "true")
+    };
     let too_few = brokers_for_groups(setup).map(|it| t.without_enough_brokers(&it.to_string()));
     let mut racks = setup.nodes.iter().filter_map(|node| node.settings.get("broker.rack"));
     let all = [
         (!has(ClientKind::Producer), t.without_producer),
+        (!is_script && setup.clients.iter().any(relies_on_version), t.without_client_version),
         (lacks(Role::Offsets) && !is_script, too_few.as_deref().unwrap_or(t.without_offsets)),
         (lacks(Role::Transactions) && is_listed, t.without_transactions),
         (has(ClientKind::Consumer), t.without_positions),

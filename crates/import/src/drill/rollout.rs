@@ -106,8 +106,9 @@ fn may_lack_brokers(setup: &Setup, replicas: u64) -> bool {
         let factor = server_setting(setup, role.factor_setting());
         matches!(factor.origin, Origin::File(_)) && factor.number() >= Some(replicas)
     };
-    setup.has_note(|it| matches!(it, Problem::BrokersAssumed { .. } | Problem::NoCluster))
-        && !ROLES.into_iter().any(shows_enough)
+    let are_assumed = super::part::is_part(setup) && setup.brokers().any(|it| !it.is_described)
+        || setup.has_note(|it| matches!(it, Problem::BrokersAssumed { .. } | Problem::NoCluster));
+    are_assumed && !ROLES.into_iter().any(shows_enough)
 }
 
 /// The checks before a rollout that only the operator can make.

@@ -167,16 +167,7 @@ pub fn server_setting(setup: &Setup, name: &'static str) -> Setting {
     let values = nodes.iter().filter_map(|node| setup.setting(node, name));
     let highest =
         values.rev().max_by_key(|it| (it.number(), it.value.eq_ignore_ascii_case("true")));
-    let default = || {
-        let value = match name {
-            MIN_ISR | UNCLEAN => keys::find(name).map_or("", |key| kafka.default_of(key)),
-            TRANSACTION_MIN_ISR => "2",
-            _ if name == Role::Data.factor_setting() => "1",
-            _ => "3",
-        };
-        let origin = if setup.home.is_some() { Origin::Default("Kafka") } else { Origin::Assumed };
-        Setting::new(name, value, origin)
-    };
+    let default = || default_setting(setup, name);
     let set = highest.or(setup.cluster.get(name)).filter(|_| is_in_release(setup, name));
     let Some(set) = set else { return default() };
     let is_possible = set.number().is_some_and(|it| it <= setup.brokers().count() as u64);
@@ -190,6 +181,18 @@ pub fn server_setting(setup: &Setup, name: &'static str) -> Setting {
         }
     }
     set.clone()
+}
+
+/// Kafka's own value for a server's factor, minimum or unclean elections.
+pub fn default_setting(setup: &Setup, name: &'static str) -> Setting {
+    let value = match name {
+        MIN_ISR | UNCLEAN => keys::find(name).map_or("", |key| setup.kafka.value.default_of(key)),
+        TRANSACTION_MIN_ISR => "2",
+        _ if name == Role::Data.factor_setting() => "1",
+        _ => "3",
+    };
+    let origin = if setup.home.is_some() { Origin::Default("Kafka") } else { Origin::Assumed };
+    Setting::new(name, value, origin)
 }
 
 fn is_in_release(setup: &Setup, name: &str) -> bool {

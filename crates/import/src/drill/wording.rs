@@ -67,6 +67,9 @@ impl<'a> Wording<'a> {
         if has_open_nodes || is_unknown && cluster.setup.home.is_none() {
             return t.setup(&version, t.open_nodes);
         }
+        if super::part::is_part(cluster.setup) {
+            return t.setup(&version, t.part_of_cluster);
+        }
         if cluster.setup.has_note(|it| *it == Problem::NoCluster)
             && cluster.setup.cluster.iter().next().is_some()
         {
@@ -197,8 +200,17 @@ impl<'a> Wording<'a> {
         (!topics.is_empty()).then(|| t.affected(&self.topics(topics.iter().map(topic))))
     }
 
+    /// What a pass covers and assumes. The last sentence holds for every setup.
+    pub fn covers(&self) -> Vec<String> {
+        let (t, setup) = (self.texts, self.cluster.setup);
+        let all = setup.topics.iter().map(|topic| &topic.settings).chain([&setup.cluster]);
+        let tools: BTreeSet<_> = all.flat_map(|it| &it.deployment().tools).collect();
+        let assumed = tools.into_iter().filter_map(|tool| tool.assumption(t));
+        [self.covered()].into_iter().chain(assumed).chain([t.code_can_differ.to_owned()]).collect()
+    }
+
     /// The topics that were judged, as a sentence.
-    pub fn covered(&self) -> String {
+    fn covered(&self) -> String {
         let name = |it: &Subject| match it.is_default() {
             true => self.texts.default_topics.to_owned(),
             false => format!("`{}`", it.topic.name),

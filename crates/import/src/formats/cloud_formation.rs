@@ -101,5 +101,14 @@ fn cluster(resource: &Yaml, stack: &Stack) -> Cluster {
         storage_mode: entry("StorageMode"),
         uses_configuration: uses.iter().find_map(|path| Some(resource.at(path)?.place)),
         configuration: None,
+        revision: revision(resource).map(|it| stack.resolved(it)),
     }
+}
+
+/// The texts of a function such as `Fn::GetAtt` are one value.
+fn revision(cluster: &Yaml) -> Option<Entry> {
+    let paths = ["ConfigurationInfo.Revision", "CurrentBrokerSoftwareInfo.ConfigurationRevision"];
+    let node = paths.iter().find_map(|path| cluster.at(path))?;
+    let texts: Vec<String> = node.flatten().into_iter().map(|it| it.value).collect();
+    Some(Entry::new("Revision", &texts.join("."), node.place))
 }

@@ -3,6 +3,7 @@
 mod service;
 mod start;
 mod surroundings;
+mod zookeeper;
 
 pub use service::{Mounted, Service, Volume, command};
 
@@ -47,7 +48,8 @@ pub fn read(services: &[Service], reader: &mut Reader) -> bool {
         if reader.is_chosen(&nodes[0].service.name, nodes[0].service.place) {
             reader.has_all_nodes = true;
             nodes.iter().for_each(|node| node.add(reader));
-            count_zookeepers(services, &nodes[0], reader);
+            zookeeper::check(services, &nodes[0], reader);
+            surroundings::add_hosts(nodes, reader);
             surroundings::check_voters(nodes, services, reader);
             surroundings::check_cluster_ids(nodes, reader);
             surroundings::check_volumes(nodes, reader);
@@ -88,27 +90,6 @@ pub fn guests(services: &[Service]) -> Vec<String> {
     let all: Vec<Kafka> = services.iter().filter_map(Kafka::of).collect();
     let guests = all.iter().filter(|it| !it.is_certain() && all.iter().any(|host| it.shares(host)));
     guests.map(|it| it.service.name.clone()).collect()
-}
-
-/// Notes if the failure of one of the services leaves the nodes without ZooKeeper.
-fn count_zookeepers(services: &[Service], node: &Kafka, reader: &mut Reader) {
-    let peers = server::peers(&node.start.entries);
-    let mut all: Vec<&Service> = services.iter().filter(|service| service.is_zookeeper()).collect();
-    if all.iter().any(|it| it.namespace == node.service.namespace) {
-        all.retain(|it| it.namespace == node.service.namespace);
-    }
-    let is_named = |service: &&Service| {
-        let is_peer = |host: &String| peers.iter().any(|it| it.starts_with(&format!("{host}/")));
-        service.hosts.iter().any(is_peer)
-    };
-    let counted = match all.iter().copied().find(is_named) {
-        Some(only) if peers.len() == 1 => vec![only],
-        _ => all,
-    };
-    let copies = |it: &&Service| it.replicas.as_ref().map_or(Some(1), |it| it.value.parse().ok());
-    if let Some(1..=2) = counted.iter().map(copies).sum::<Option<u64>>() {
-        reader.note_zookeeper(counted[0].place);
-    }
 }
 
 /// The nodes of one cluster share an address of their ZooKeeper or controllers, and no id.

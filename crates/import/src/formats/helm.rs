@@ -1,5 +1,7 @@
 //! Bitnami's chart: its values, and `helm install` with `--set`.
 
+mod surroundings;
+
 use super::deciding;
 use super::image::{self, BITNAMI};
 use super::server::Server;
@@ -309,6 +311,7 @@ pub fn read(release: Release, reader: &mut Reader) {
     values.note_ignored(reader);
     values.add_nodes(reader);
     reader.cluster.deployed_by(if values.keeps_data() { Tool::Chart } else { Tool::WithoutVolume });
+    values.hold().into_iter().for_each(|it| reader.cluster.deployed_by(it));
     values.add_topics(reader);
     let is_free = |it: &&Entry| {
         ["extraDeploy", "Commands[", "Script"].iter().any(|part| it.key.contains(part))
@@ -460,45 +463,10 @@ impl Values {
             let count = ("broker.replicaCount", 0);
             self.add_group(count, ("broker.minId", 100), roles, &settings, reader);
         }
-        let groups: &[&str] =
-            if self.chart <= Chart::Until23 { &[""] } else { &["controller.", "broker."] };
-        let mut storage =
-            groups.iter().filter_map(|group| self.get(&format!("{group}persistence.enabled")));
-        if let Some(entry) = storage.find(|entry| entry.value == "false") {
-            reader.note(entry.place, Problem::Ephemeral);
-        }
+        self.note_storage(reader);
         reader.metadata = Some(kraft.origin.of(metadata));
         self.count_zookeepers(reader);
-    }
-
-    /// The chart's version may be a guess, so the keys of every version count.
-    fn keeps_data(&self) -> bool {
-        let mount = self.entries.iter().rfind(|it| it.key.ends_with("persistence.mountPath"));
-        let mount = mount.map_or("/bitnami/kafka", |it| &it.value);
-        let keeps = |Entry { key, value, .. }: &Entry| {
-            match of_any_group(key) {
-                "persistence.enabled" => value == "true",
-                // A whole file of settings without `log.dirs` has Kafka's folder in `/tmp`.
-                "config" | "logsDirs" | "KAFKA_CFG_LOG_DIRS" => value.contains(mount),
-                _ => {
-                    !key.contains("log.dir") && !value.contains("log.dir") || value.contains(mount)
-                }
-            }
-        };
-        // A later value replaces an earlier one.
-        self.entries.iter().all(|it| keeps(it) || self.get(&it.key).is_none_or(keeps))
-            && self.variables("extraEnvVars").iter().all(keeps)
-    }
-
-    /// The chart's own ZooKeeper has one server by default.
-    fn count_zookeepers(&self, reader: &mut Reader) {
-        let is_own = self.flag("zookeeper.enabled", self.chart == Chart::Until21).value;
-        let count = self.get("zookeeper.replicaCount");
-        let is_few = count.is_none_or(|count| ["1", "2"].contains(&&*count.value));
-        let line = count.or(self.get("zookeeper.enabled")).or(self.entries.first());
-        if let Some(line) = line.filter(|_| is_own && is_few) {
-            reader.note_zookeeper(line.place);
-        }
+        self.count_controllers(reader);
         reader.has_all_nodes = true;
         let aware = self.get("brokerRackAwareness.enabled").filter(|entry| entry.value == "true");
         if let Some(entry) = aware.or(self.get("brokerRackAssignment")) {

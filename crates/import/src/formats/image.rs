@@ -156,6 +156,10 @@ fn split(reference: &str) -> (&str, &str) {
     colon.map_or((reference, ""), |at| (&reference[..at], &reference[at + 1..]))
 }
 
+pub fn is_zookeeper(reference: &str) -> bool {
+    ["zookeeper", "k8szk"].iter().any(|end| repository(reference).ends_with(end))
+}
+
 /// A reference without its tag.
 pub fn repository(reference: &str) -> &str {
     split(reference).0

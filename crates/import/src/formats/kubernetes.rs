@@ -67,7 +67,7 @@ pub fn read(resources: &[Yaml], reader: &mut Reader) -> bool {
         let claims = !resource.items_at("spec.volumeClaimTemplates").is_empty();
         let lasts = |it: &Yaml| it.get("persistentVolumeClaim").or(it.get("hostPath")).is_some();
         if !claims && !pod.items_at("volumes").iter().any(lasts) {
-            reader.note(own[index].place, Problem::Ephemeral);
+            reader.note(own[index].place, Problem::ephemeral(!own[index].is_only_controller()));
         }
         own[index].hosts.extend(resources.iter().filter_map(pod_service).map(str::to_owned));
         services.push(own.swap_remove(index));
@@ -92,6 +92,16 @@ pub fn read(resources: &[Yaml], reader: &mut Reader) -> bool {
         }
     }
     found
+}
+
+/// What keeps pods on their old settings, among the entries of a StatefulSet's `updateStrategy`.
+pub fn hold_of_strategy(strategy: &[Entry]) -> Option<&'static str> {
+    let value = |key| find(strategy, key).map(|it| &*it.value).filter(|it| !it.is_empty());
+    match (value("type"), value("rollingUpdate.partition")) {
+        (Some("OnDelete"), _) => Some("OnDelete"),
+        (_, Some("0") | None) => None,
+        (_, Some(_)) => Some("rollingUpdate.partition"),
+    }
 }
 
 /// The ConfigMaps and the Secrets, as one workload sees them.
@@ -157,7 +167,7 @@ impl Maps<'_> {
             namespace: Some(resource.text_at("metadata.namespace").unwrap_or("default").to_owned()),
             name,
             tool: match resource.text_at("kind") {
-                Some("StatefulSet") => Tool::StatefulSet,
+                Some("StatefulSet") => self.hold(pod).map_or(Tool::StatefulSet, Tool::Held),
                 _ => Tool::Unknown,
             },
             place: container.place,
@@ -173,6 +183,19 @@ impl Maps<'_> {
             profiles: Vec::new(),
         }
         .with_scripts()
+    }
+
+    /// What keeps an edit of a StatefulSet or of its ConfigMaps from some of its pods.
+    fn hold(&self, pod: &Yaml) -> Option<&'static str> {
+        let strategy = self.resource.at("spec.updateStrategy").map(Yaml::flatten);
+        let names = pod.flatten();
+        let is_fixed = |map: &&Yaml| {
+            map.text_at("kind") == Some("ConfigMap")
+                && map.text_at("immutable") == Some("true")
+                && names.iter().any(|it| Some(&*it.value) == map.text_at("metadata.name"))
+        };
+        let of_maps = self.all.iter().any(is_fixed).then_some("immutable: true");
+        hold_of_strategy(&strategy.unwrap_or_default()).or(of_maps)
     }
 
     fn mounts(&self, pod: &Yaml, container: &Yaml) -> (Vec<Volume>, Vec<Mounted>) {

@@ -6,6 +6,7 @@ use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::{NODES_MAX, Reader};
 use crate::setup::{MIN_ISR, Metadata, Node, Notation, Origin, Place, Roles, Setting, UNCLEAN};
+use crate::spelling::letters;
 use crate::syntax::Entry;
 
 const NAME: &str = "Amazon MSK";
@@ -24,6 +25,8 @@ pub struct Cluster {
     pub storage_mode: Option<Entry>,
     pub uses_configuration: Option<Place>,
     pub configuration: Option<Configuration>,
+    /// Which revision of its configuration it asks for.
+    pub revision: Option<Entry>,
 }
 
 /// Its `server.properties`.
@@ -57,6 +60,11 @@ pub fn read(
     };
     reader.settings_are_at(place, notation);
     reader.cluster.deployed_by(Tool::Msk);
+    let revision =
+        cluster.filter(|it| it.uses_configuration.is_some()).and_then(|it| it.revision.as_ref());
+    if let Some(revision) = revision.filter(|it| !is_latest(&it.value)) {
+        reader.cluster.deployed_by(Tool::PinnedRevision(revision.value.parse().ok()));
+    }
     let is_express = cluster.is_some_and(|it| is(it.instance.as_ref(), "express."));
     if is_express {
         reader.cluster.set_defaults("Amazon MSK Express", &EXPRESS);
@@ -90,6 +98,12 @@ pub fn read(
     if configuration.is_none_or(|it| !it.entries.iter().any(creates)) {
         reader.cluster.set_defaults(NAME, &[(AUTO_CREATE, "false")]);
     }
+}
+
+/// Whether a revision follows the edits: it is `latest_revision`, CloudFormation's
+/// `LatestRevision`, or the output of the module that has the configuration.
+fn is_latest(revision: &str) -> bool {
+    letters(revision).contains("latestrevision") || revision.starts_with("${module.")
 }
 
 fn is(entry: Option<&Entry>, start: &str) -> bool {

@@ -6,15 +6,19 @@ use crate::setup::*;
 use crate::syntax::{Entry, find};
 
 pub const VOTERS: &str = "controller.quorum.voters";
+pub const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
+pub const ZOOKEEPER: &str = "zookeeper.connect";
+/// The hosts that are a node's own, wherever it runs.
+pub const LOCAL: [&str; 5] = ["", "localhost", "127.0.0.1", "0.0.0.0", "::1"];
 /// Settings that hold addresses.
 const ADDRESSES: [&str; 7] = [
     "listeners",
     "advertised.listeners",
     "host.name",
     "advertised.host.name",
-    "zookeeper.connect",
+    ZOOKEEPER,
     VOTERS,
-    "controller.quorum.bootstrap.servers",
+    BOOTSTRAP,
 ];
 
 pub struct Server {
@@ -29,6 +33,9 @@ impl Server {
         let given = |key| find(entries, key).filter(|entry| !entry.value.is_empty());
         ADDRESSES.into_iter().filter_map(given).for_each(|entry| reader.add_hosts(&entry.value));
         reader.peers.extend(peers(entries));
+        for entry in ADDRESSES[..4].iter().copied().filter_map(given) {
+            reader.named.own_hosts.extend(list(&entry.value).map(host));
+        }
         let roles = given("process.roles").and_then(|entry| {
             let roles = roles(&entry.value);
             if roles.is_none() {
@@ -39,7 +46,9 @@ impl Server {
         if let Some(roles) = roles {
             reader.metadata = Some(roles.origin.of(Metadata::KRaft));
             read_quorum(entries, reader);
-        } else if let Some(entry) = given("zookeeper.connect") {
+        } else if let Some(entry) = given(ZOOKEEPER) {
+            let count = hosts(&entry.value).len();
+            reader.named.zookeepers = reader.named.zookeepers.max(Some((count, entry.place)));
             reader.metadata.get_or_insert(Origin::File(entry.place).of(Metadata::ZooKeeper));
         }
         if let Some(entry) = given("inter.broker.protocol.version") {
@@ -95,14 +104,36 @@ fn read_quorum(entries: &[Entry], reader: &mut Reader) {
         reader.voter_lists.push(Setting { written: entry.written.clone(), ..setting });
         for voter in list(&entry.value) {
             match voter.split_once('@').and_then(|(id, _)| node_id(id)) {
-                Some(id) => drop(reader.voters.entry(id).or_insert(entry.place)),
+                Some(id) => {
+                    reader.voters.entry(id).or_insert(entry.place);
+                    reader.named.voters.insert(id, host(voter));
+                }
                 None => reader.unusable(entry),
             }
         }
     }
-    if let Some(entry) = find(entries, "controller.quorum.bootstrap.servers") {
-        reader.voter_count.get_or_insert((list(&entry.value).count(), entry.place));
+    if let Some(entry) = find(entries, BOOTSTRAP)
+        && reader.named.bootstrap.len() < list(&entry.value).count()
+    {
+        reader.named.bootstrap = hosts(&entry.value);
+        reader.voter_count = Some((reader.named.bootstrap.len(), entry.place));
     }
+}
+
+/// The host of each address in a list, which can end with a path in ZooKeeper.
+pub fn hosts(addresses: &str) -> Vec<String> {
+    list(addresses).map(host).collect()
+}
+
+/// In lower case, from `host:port`, `1@host:port` or `NAME://host:port`.
+fn host(address: &str) -> String {
+    let address = address.rsplit("://").next().unwrap_or(address);
+    let address = address.rsplit('@').next().unwrap_or(address);
+    let host = match address.strip_prefix('[') {
+        Some(rest) => rest.split(']').next(),
+        None => address.split([':', '/']).next(),
+    };
+    host.unwrap_or_default().to_ascii_lowercase()
 }
 
 pub fn list(value: &str) -> impl Iterator<Item = &str> {

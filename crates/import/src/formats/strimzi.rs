@@ -114,12 +114,13 @@ fn read_kafka(kafka: &Yaml, has_pools: bool, reader: &mut Reader) {
     reader.cluster.set_all(server.settings);
     reader.account_for(&entries);
     reader.settings_are_at(kafka.place, Notation::Strimzi);
+    hold(kafka).into_iter().for_each(|it| reader.cluster.deployed_by(it));
     let annotation = |name| kafka.at("metadata.annotations")?.get(name)?.text();
     let is_kraft = annotation("strimzi.io/kraft") == Some("enabled");
     let zookeeper = kafka.at("spec.zookeeper").filter(|_| !is_kraft);
     if let Some(zookeeper) = zookeeper {
         reader.metadata = Some(Origin::File(zookeeper.place).of(Metadata::ZooKeeper));
-        note_storage(zookeeper, reader);
+        note_storage(zookeeper, false, reader);
         if let Some(count) =
             zookeeper.entry_at("replicas").filter(|it| ["1", "2"].contains(&&*it.value))
         {
@@ -127,7 +128,10 @@ fn read_kafka(kafka: &Yaml, has_pools: bool, reader: &mut Reader) {
         }
     }
     let uses_pools = zookeeper.is_none() || annotation("strimzi.io/node-pools") == Some("enabled");
-    if !has_pools && (uses_pools || kafka.at("spec.kafka.replicas").is_none()) {
+    let lacks_brokers = !has_pools && (uses_pools || kafka.at("spec.kafka.replicas").is_none());
+    let lacks_controllers =
+        zookeeper.is_none() && reader.nodes.values().all(|it| it.roles.value == Roles::Broker);
+    if lacks_brokers || lacks_controllers && !reader.has_unread_nodes() {
         reader.note(kafka.place, Problem::NeedsResource { kind: "KafkaNodePool" });
     }
     if !has_pools {
@@ -144,7 +148,7 @@ fn add_nodes(resource: &Yaml, path: &str, roles: Sourced<Roles>, reader: &mut Re
     let Some(count) = reader.count(spec.entry_at("replicas").as_ref(), 0..=NODES_MAX) else {
         return;
     };
-    note_storage(spec, reader);
+    note_storage(spec, roles.value != Roles::Controller, reader);
     let is_claim = |volume: &Yaml| volume.text_at("type") == Some("persistent-claim");
     let volumes = spec.at("storage.volumes").or(spec.get("storage"));
     let lasts = volumes.is_some_and(|all| all.one_or_more().iter().all(is_claim));
@@ -163,10 +167,10 @@ fn add_nodes(resource: &Yaml, path: &str, roles: Sourced<Roles>, reader: &mut Re
     reader.has_all_nodes = true;
 }
 
-fn note_storage(spec: &Yaml, reader: &mut Reader) {
+fn note_storage(spec: &Yaml, is_broker: bool, reader: &mut Reader) {
     let storage = spec.get("storage").map(Yaml::flatten).unwrap_or_default();
     if let Some(entry) = storage.iter().find(|entry| entry.value == "ephemeral") {
-        reader.note(entry.place, Problem::Ephemeral);
+        reader.note(entry.place, Problem::ephemeral(is_broker));
         reader.cluster.deployed_by(Tool::WithoutVolume);
     }
     if let Some(volumes) = spec.at("storage.volumes").filter(|it| it.items().len() > 1) {
@@ -179,5 +183,19 @@ fn topic(resource: &Yaml, reader: &mut Reader) {
     let Some(name) = name else { return reader.note(resource.place, Problem::UnreadableLine) };
     let counts = ["spec.partitions", "spec.replicas"].map(|path| resource.entry_at(path));
     let config = resource.entries_at("spec.config");
-    reader.create_topic(&name, counts.each_ref().map(Option::as_ref), &config, Tool::StrimziTopic);
+    let counts = counts.each_ref().map(Option::as_ref);
+    let topic = reader.create_topic(&name, counts, &config, Tool::StrimziTopic);
+    if let Some((topic, hold)) = topic.zip(hold(resource)) {
+        topic.settings.deployed_by(hold);
+    }
+}
+
+/// The annotation for which the operator leaves a resource's changes alone.
+fn hold(resource: &Yaml) -> Option<Tool> {
+    let all = [("strimzi.io/pause-reconciliation", "true"), ("strimzi.io/managed", "false")];
+    let annotations = resource.at("metadata.annotations")?;
+    let is_set = |(name, value): &(&str, &str)| {
+        annotations.get(name).and_then(Yaml::text).is_some_and(|it| it.eq_ignore_ascii_case(value))
+    };
+    all.into_iter().find(is_set).map(|(name, _)| Tool::Held(name))
 }

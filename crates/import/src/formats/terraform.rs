@@ -21,6 +21,7 @@ const LOCAL_FILE: &str = "data.local_file.";
 const OWN_FOLDER: &str = "${path.module}/";
 const KAFKA_TOPIC: &str = "resource.kafka_topic.";
 const MSK_TOPIC: &str = "resource.aws_msk_topic.";
+const IGNORED: Tool = Tool::Held("ignore_changes");
 
 pub fn is_terraform(name: &str, text: &str) -> bool {
     let is_block = |line: &str| ["resource \"", "module \""].iter().any(|it| line.starts_with(it));
@@ -78,6 +79,9 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
     let chosen = reader.choice.cluster.unwrap_or(0).checked_sub(reader.clusters.len());
     msk::read(&clusters, spare, Notation::Terraform, reader);
     if let Some(own) = chosen.and_then(|index| owners.get(index)) {
+        if all.blocks(CONFIGURATION).iter().chain([own]).any(|it| ignores_edits(it.node)) {
+            reader.cluster.deployed_by(IGNORED);
+        }
         // A topic in another cluster's module belongs to that one.
         let is_in = |topic: &Value, it: &Value| topic.scope.path.starts_with(&it.scope.path);
         topics.retain(|(topic, _)| is_in(topic, own) || !owners.iter().any(|it| is_in(topic, it)));
@@ -116,6 +120,14 @@ fn has_trigger(file: &Yaml) -> bool {
         ["kafka", "msk"].iter().any(|it| name.contains(it))
             && resource.flatten().iter().any(|it| it.key.contains("replace_triggered_by"))
     })
+}
+
+/// Whether Terraform leaves an existing resource as it is when its settings or replicas change.
+fn ignores_edits(resource: &Yaml) -> bool {
+    const STARTS: [&str; 4] = ["all", "config", "server_properties", "replication_factor"];
+    let ignored = resource.at("lifecycle.ignore_changes").map_or(Vec::new(), Yaml::flatten);
+    let mut names = ignored.iter().map(|it| it.value.trim_start_matches("${"));
+    names.any(|name| STARTS.iter().any(|start| name.starts_with(start)))
 }
 
 /// Whether the files show that `kafka_topic` changes its replicas in place. Mongey's provider does
@@ -160,7 +172,11 @@ impl<'a> Modules<'a> {
             reader.note(open.text.place, Problem::Unresolved { name });
         }
         let config = config.map_or(Vec::new(), |it| it.entries);
-        reader.create_topic(&name, [partitions.as_ref(), factor.as_ref()], &config, tool);
+        let created =
+            reader.create_topic(&name, [partitions.as_ref(), factor.as_ref()], &config, tool);
+        if let Some(created) = created.filter(|_| ignores_edits(topic.node)) {
+            created.settings.deployed_by(IGNORED);
+        }
     }
 
     /// Resources of other providers, and modules that aren't here, can have topics or clusters.
@@ -276,6 +292,11 @@ impl<'a> Modules<'a> {
             storage_mode: self.entry(block, "storage_mode"),
             uses_configuration: uses.as_ref().map(|it| it.node.place),
             configuration: arns.find_map(|arn| self.attached(&arn)),
+            revision: uses.as_ref().and_then(|uses| {
+                let paths = ["revision", "content.revision"];
+                let value = paths.into_iter().find_map(|path| self.at(uses, path))?;
+                Some(value.node.entry("revision"))
+            }),
         }
     }
 
@@ -307,6 +328,7 @@ impl<'a> Modules<'a> {
             instance: self.entry(call, key("broker_node_instance_type", "broker_instance_type")),
             storage_mode: self.entry(call, "storage_mode"),
             uses_configuration: foreign.as_ref().map(|it| it.place),
+            revision: self.at(call, "configuration_revision").map(|it| it.node.entry("revision")),
             configuration: match foreign {
                 Some(_) => self.at(call, "configuration_arn").and_then(|arn| self.attached(&arn)),
                 None => self.settings(call, key("configuration_server_properties", "properties")),

@@ -1,6 +1,6 @@
 //! Which files describe a cluster together, and which clients and topics belong to it.
 
-use super::{Files, Source, compose};
+use super::{Files, Source, compose, workloads};
 use crate::formats::{self, others};
 use crate::reader::{Choice, Reader};
 use crate::setup::{ClientKind, Format, Origin, Roles};
@@ -87,7 +87,7 @@ impl Core {
     }
 }
 
-fn is_cluster(reader: &Reader) -> bool {
+pub fn is_cluster(reader: &Reader) -> bool {
     reader.home.is_some()
         || !reader.nodes.is_empty()
         || !reader.unnumbered.is_empty()
@@ -131,7 +131,12 @@ fn pieces(files: &Files, patches: &BTreeSet<usize>) -> Vec<Core> {
     sets.extend(modules(files).iter().map(|own| (compose::with_references(files, own), 1)));
     let manifests =
         by_folder(files, files.of_format(Format::Kubernetes).filter(|it| !patches.contains(it)));
-    sets.extend(manifests.into_values().flat_map(|own| workloads(files, own)).map(|own| (own, 1)));
+    sets.extend(
+        manifests
+            .into_values()
+            .flat_map(|own| workloads::of_folder(files, own))
+            .map(|own| (own, 1)),
+    );
     sets.extend(applications(files).into_iter().map(|own| (own, 1)));
     let mut cores: Vec<Core> =
         sets.into_iter().filter_map(|(own, shown)| Core::of(files, own, shown)).collect();
@@ -174,31 +179,6 @@ pub fn by_folder(files: &Files, own: impl Iterator<Item = usize>) -> BTreeMap<St
     let mut folders: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     own.for_each(|file| folders.entry(files.folder(file)).or_default().push(file));
     folders
-}
-
-/// The manifests of a folder that are about Kafka, with all its ConfigMaps. A workload comes first.
-fn workloads(files: &Files, mut own: Vec<usize>) -> Option<Vec<usize>> {
-    let is_alone = |file: &usize| is_cluster(&files.read(&[*file], &Choice::default()));
-    let has_topics = |file: &usize| !files.read(&[*file], &Choice::default()).topics.is_empty();
-    let runs_zookeeper = |file: &usize| {
-        let mut lines = files.inputs[*file].text.lines();
-        lines.any(|line| {
-            line.contains("image:") && line.contains("zookeeper")
-                || line.contains("zookeeper-server-start")
-        })
-    };
-    own.retain(|file| {
-        let has = |part| files.inputs[*file].text.contains(part);
-        is_alone(file)
-            || has_topics(file)
-            || has("kind: ConfigMap")
-            || has("kind: Secret")
-            // Without a workload, it is here for the Services of single pods.
-            || has("kind: Service") && !has("containers")
-            || runs_zookeeper(file)
-    });
-    own.sort_by_cached_key(|file| !is_alone(file));
-    (!own.is_empty()).then_some(own)
 }
 
 /// Helm's releases: a command with its values, and `values.yaml` alone and below each other file

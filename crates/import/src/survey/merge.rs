@@ -133,7 +133,8 @@ fn several(reports: Vec<DrillReport>, setups: &[DrillSetup], lang: Lang) -> Dril
     let mut whole = DrillReport::empty(kafka, result, headline, t.setups(&all));
     for (report, setup) in reports.into_iter().zip(setups) {
         let named = |text: String| t.of_setup(&setup.name, &text);
-        whole.covers.extend(report.covers.into_iter().next().map(named));
+        let own = report.covers.into_iter().filter(|it| it != t.code_can_differ);
+        whole.covers.extend(own.map(named));
         whole.findings.extend(report.findings);
         whole.doubts.extend(report.doubts);
         whole.trials.extend(report.trials);

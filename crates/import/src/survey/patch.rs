@@ -3,19 +3,21 @@
 
 mod draft;
 mod lines;
+mod steps;
 mod tree;
 
 use super::{Group, Survey};
 use crate::Setup;
 use crate::deployment::Risk;
 use crate::drill::edit::{Edit, Kind};
-use crate::drill::{DrillCause, DrillChange, Options, rollout};
+use crate::drill::{DrillCause, DrillChange, Options, rollout, step};
 use draft::{Draft, Refusal, changes};
 use highwater_scenario::secrets;
 use highwater_words::{DrillTexts, texts};
 use similar::TextDiff;
 use std::collections::BTreeSet;
 use std::ops::Range;
+use steps::{Said, Stage, Step};
 
 /// One change can call for the next. This ends a chain of changes that undo each other.
 const FOLLOW_UPS_MAX: usize = 20;
@@ -28,21 +30,7 @@ pub struct Patch {
     /// The name, the old text and the new one of each file that changes.
     pub files: Vec<(String, String, String)>,
     /// What to do besides the patch, numbered in order, with what to write or to run.
-    pub steps: Vec<Step>,
-}
-
-type Step = (String, Option<String>);
-
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Stage {
-    BeforeRollout,
-    AfterRollout,
-    /// The edits that aren't on the list. Several need a reassignment first.
-    WithRisk,
-    AfterReassignment,
-    Producers,
-    /// The other steps of a development setup assume its one broker.
-    ForProduction,
+    pub steps: Vec<Said>,
 }
 
 impl Survey<'_> {
@@ -52,17 +40,9 @@ impl Survey<'_> {
         let pending: Vec<_> = self.groups.iter().map(|it| edit(&mut draft, it, t)).collect();
         let mut all = Vec::new();
         for ((group, old), pending) in self.groups.iter().zip(&draft.originals).zip(&pending) {
-            for (stage, (mut message, text)) in steps(&draft, group, old, pending, t) {
-                if self.groups.len() > 1 {
-                    message = t.of_setup(&group.name, &message);
-                }
-                all.push((stage, message, text));
-            }
+            all.push((&*group.name, left_over(&draft, group, old, pending, t)));
         }
-        // Several setups can be parts of one cluster.
-        all.sort_by_key(|(stage, ..)| *stage);
-        let number = |(number, (_, message, text))| (format!("{number}. {message}"), text);
-        let steps = (1..).zip(all).map(number).collect();
+        let steps = steps::numbered(&all, options.lang);
         let file = |(file, new): (usize, String)| {
             (self.inputs[file].name.to_owned(), self.inputs[file].text.to_owned(), new)
         };
@@ -88,47 +68,49 @@ fn edit(draft: &mut Draft, group: &Group, t: &DrillTexts) -> Vec<DrillChange> {
 }
 
 /// The changes that are left, and the checks before them.
-fn steps(
+fn left_over(
     draft: &Draft,
     group: &Group,
     old: &Setup,
     pending: &[DrillChange],
     t: &DrillTexts,
-) -> Vec<(Stage, Step)> {
+) -> Vec<Step> {
     let Some((setup, report)) = draft.drill(group, &draft.texts) else { return Vec::new() };
     let reassigns = pending.iter().any(|change| change.message == t.existing_topics);
-    let say = |stage, message: &str| (stage, (message.to_owned(), None));
+    let say = |stage, message: &str| Step {
+        stage,
+        change: step(message, None),
+        refusal: None,
+        harms_others: false,
+    };
     let checks = rollout::checks(old, &setup, reassigns, t).into_iter();
     let mut all = Vec::from_iter(checks.map(|check| say(Stage::BeforeRollout, check)));
     let only_broker = report.findings.iter().find(|it| it.cause == DrillCause::OnlyBroker);
     let is_added_below =
         |it: &DrillChange| [t.existing_topics, t.check_first].contains(&&*it.message);
     for change in changes(&report).chain(pending).filter(|change| !is_added_below(change)) {
-        let message = change.message.clone();
-        let stage_of = |risk| match risk {
+        let refused = draft.try_changes(group, &report, &[change]).err();
+        let refusal = match refused {
+            Some(Refusal::Unlisted(risk)) => Some(risk),
+            Some(Refusal::Weakens) => Some(Risk::Weaker),
+            _ => None,
+        };
+        let stage = match (refused, refusal.or(change.risk)) {
+            (Some(Refusal::Unsafe | Refusal::UnsafeForOthers), _) => Stage::AfterReassignment,
+            _ if change.message == t.move_data => Stage::BeforeRollout,
             _ if change.needs_replicas => Stage::AfterReassignment,
-            Risk::Acks => Stage::Producers,
-            Risk::Of(_) => Stage::WithRisk,
+            _ if only_broker.is_some_and(|it| it.changes.contains(change)) => Stage::ForProduction,
+            (_, Some(Risk::Acks)) => Stage::Producers,
+            (_, Some(Risk::Of(_))) => Stage::WithRisk,
+            (_, Some(Risk::Weaker) | None) => Stage::AfterRollout,
         };
-        let (stage, message) = match draft.try_changes(group, &report, &[change]) {
-            Err(Refusal::Unlisted(risk)) => (stage_of(risk), risk.before(&message, t)),
-            Err(Refusal::UnsafeForOthers) => (Stage::AfterReassignment, t.only_here(&message)),
-            Err(Refusal::Unsafe) => (Stage::AfterReassignment, message),
-            _ if message == t.move_data => (Stage::BeforeRollout, message),
-            _ if change.needs_replicas => (Stage::AfterReassignment, message),
-            _ if only_broker.is_some_and(|it| it.changes.contains(change)) => {
-                (Stage::ForProduction, message)
-            }
-            _ => (change.risk.map_or(Stage::AfterRollout, stage_of), message),
-        };
-        all.push((stage, (message, change.text.clone())));
+        let harms_others = refused == Some(Refusal::UnsafeForOthers);
+        all.push(Step { stage, change: change.clone(), refusal, harms_others });
     }
     all.extend(reassigns.then(|| say(Stage::AfterRollout, t.reassign_existing)));
-    if let Some(first) = all.iter().position(|(stage, _)| *stage == Stage::AfterReassignment) {
+    if let Some(first) = all.iter().position(|it| it.stage == Stage::AfterReassignment) {
         all.insert(first, say(Stage::AfterReassignment, t.check_first));
     }
-    let mut seen = BTreeSet::new();
-    all.retain(|(_, step)| seen.insert(step.clone()));
     all
 }
 

@@ -57,7 +57,7 @@ fn what_the_files_leave_open_about_groups_is_said_once() {
     for words in ["can't start with fewer brokers", "reads all retained records again"] {
         assert!(report.not_judged.iter().any(|it| it.contains(words)), "{report:#?}");
     }
-    assert_eq!(report.warnings, [""; 0]);
+    assert!(matches!(&report.warnings[..], [only] if only.contains("a part of a cluster")));
     assert!(report.setup.contains("(assumed)"));
 }
 

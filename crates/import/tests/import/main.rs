@@ -6,13 +6,16 @@ mod cases;
 mod compose;
 mod drills;
 mod limits;
+mod parts;
 mod patches;
 mod random;
 mod refusals;
 mod saving;
 mod secrets;
 mod skipped;
+mod steps;
 mod surveys;
+mod weakening;
 
 use highwater_import::{Failure, Input, Setup, read, script};
 use highwater_scenario::{Lang, Plan, compile};

@@ -9,6 +9,7 @@ const VOLUME: &str = "no persistent volume";
 const MSK: &str = "existing `aws_msk_topic`";
 const PROVIDER: &str = "`Mongey/kafka` 0.3";
 const UNKNOWN: &str = "can't tell what your deployment does";
+const WEAKER: &str = "so no patch does it";
 const ACKS: &str = "refuses `acks=all`";
 
 /// Checks that the patch writes `new`, or that a step has `risk` and no patch ever writes `new`.
@@ -181,25 +182,34 @@ fn no_edit_may_trigger_a_topics_replacement() {
             "resource \"aws_msk_cluster\" \"bus\" {{\n  number_of_broker_nodes = 3\n  \
              configuration_info {{ arn = aws_msk_configuration.bus.arn }}\n}}\n\
              resource \"aws_msk_configuration\" \"bus\" {{\n  \
-             server_properties = \"min.insync.replicas=3\"\n}}\n\
+             server_properties = \"unclean.leader.election.enable=true\"\n}}\n\
              resource \"aws_msk_topic\" \"bills\" {{\n  replication_factor = 3\n  \
              lifecycle {{ {lifecycle} }}\n}}\n"
         )
     };
     let trigger = "replace_triggered_by = [aws_msk_configuration.bus]";
     for (lifecycle, risk) in [("prevent_destroy = true", MADE), (trigger, UNKNOWN)] {
-        check(&[("main.tf", &file(lifecycle))], "replicas=2", risk);
+        check(&[("main.tf", &file(lifecycle))], "enable=false", risk);
     }
 }
 
 #[test]
-fn a_topics_own_minimum_is_altered_in_place() {
-    let terraform = "resource \"kafka_topic\" \"bills\" {\n  replication_factor = 3\n  \
-                     config = { \"min.insync.replicas\" = \"3\" }\n}\n";
-    let strimzi = "kind: KafkaTopic\nmetadata: { name: bills }\nspec:\n  replicas: 3\n  \
-                   config: { min.insync.replicas: 3 }\n";
-    check(&[("main.tf", terraform)], "\"2\"", MADE);
-    check(&[("bills.yaml", strimzi)], "replicas: 2", MADE);
+fn a_topics_own_setting_is_altered_in_place() {
+    for (name, old, new, risk) in [
+        ("unclean.leader.election.enable", "true", "false", MADE),
+        ("min.insync.replicas", "3", "2", WEAKER),
+    ] {
+        let terraform = format!(
+            "resource \"kafka_topic\" \"bills\" {{\n  replication_factor = 3\n  \
+             config = {{ \"{name}\" = \"{old}\" }}\n}}\n"
+        );
+        let strimzi = format!(
+            "kind: KafkaTopic\nmetadata: {{ name: bills }}\nspec:\n  replicas: 3\n  \
+             config: {{ {name}: {old} }}\n"
+        );
+        check(&[("main.tf", &terraform)], &format!("\"{new}\""), risk);
+        check(&[("bills.yaml", &strimzi)], &format!("{name}: {new}"), risk);
+    }
 }
 
 #[test]

@@ -36,14 +36,15 @@ fn no_broker_is_missing_whichever_line_is_skipped() {
 }
 
 #[test]
-fn a_voter_without_a_service_is_down_only_if_all_services_were_read() {
-    assert_eq!(down(&one_file(COMPOSE)), [3]);
-    for third in [&THIRD[..60], "  c: { extends: { file: other.yml, service: kafka } }\n"] {
+fn a_voter_is_down_only_if_its_service_is_known_not_to_start() {
+    let stopped = [COMPOSE, &THIRD.replace("image", "scale: 0, image")].concat();
+    assert_eq!(down(&one_file(&stopped)), [3]);
+    for third in ["", &THIRD[..60], "  c: { extends: { file: other.yml, service: kafka } }\n"] {
         let setup = one_file(&[COMPOSE, third].concat());
         assert_eq!((setup.nodes.len(), down(&setup)), (3, vec![]), "{third}");
     }
     let spring = "spring.kafka.producer.acks: all\nother: ]\n";
-    let files = vec![("a.yml".into(), COMPOSE.into()), ("b.yml".into(), spring.into())];
+    let files = vec![("a.yml".into(), stopped), ("b.yml".into(), spring.into())];
     assert_eq!(down(&setup_of(&files)), [3]);
 }
 

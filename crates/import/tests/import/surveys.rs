@@ -2,7 +2,7 @@
 
 use crate::cases;
 use crate::{Files, inputs};
-use highwater_import::drill::{DrillCause, DrillReport, DrillResult, Options};
+use highwater_import::drill::{DrillCause, DrillChange, DrillReport, DrillResult, Options};
 use highwater_import::survey::{self, Known, Patch, Survey};
 use highwater_scenario::Lang;
 use proptest::prelude::*;
@@ -58,10 +58,10 @@ fn cases_have_their_answers_and_patches() {
 
 #[test]
 fn two_settings_on_one_line_are_both_patched() {
-    let set =
-        ["min.insync.replicas", "offsets.topic.replication.factor"].map(|it| (it, "2".into()));
-    let (_, new) = patched(&within("repo", &cluster(3, 1, &set)));
-    assert_eq!(new[0].1.matches("value: \"1\"").count(), 2, "{}", new[0].1);
+    let set = ["default.replication.factor", "offsets.topic.replication.factor"]
+        .map(|it| (it, "1".into()));
+    let (_, new) = patched(&within("repo", &cluster(3, 3, &set)));
+    assert_eq!(new[0].1.matches("value: \"3\"").count(), 2, "{}", new[0].1);
 }
 
 #[test]
@@ -78,7 +78,8 @@ fn every_topic_is_patched() {
         (format!("t{n}.yaml"), text)
     };
     let (patch, _) = patched(&within("repo", &(0..300).map(resource).collect()));
-    assert_eq!(patch.steps.iter().filter(|it| it.0.contains("Strimzi refuses")).count(), 300);
+    let steps = patch.steps.iter().filter(|it| it.0.contains("Strimzi refuses"));
+    assert_eq!(Vec::from_iter(steps.map(|it| it.0.matches(".yaml:4").count())), [300]);
 }
 
 #[test]
@@ -249,7 +250,19 @@ proptest! {
         let is_open = after.result == DrillResult::CannotTell;
         let servers = files.iter().filter(|(name, _)| name.starts_with("server-")).count();
         let open = (is_open, after.cannot_tell.len());
-        prop_assert_eq!(open, (servers == 1, (servers == 1).into()));
+        let is_expected = servers == 1 && after.findings.is_empty();
+        prop_assert_eq!(open, (is_expected, is_expected.into()));
+        // What only a lower value mends is left, with that value in a step.
+        let is_step = |change: &DrillChange| {
+            let has_it = |text: &String| change.text.iter().any(|it| text.contains(it));
+            let mut steps = patch.steps.iter().filter(|it| it.0.contains("so no patch does it"));
+            steps.any(|(_, text)| text.iter().any(has_it))
+        };
+        after.findings.retain(|it| {
+            let is_high = matches!(it.cause, DrillCause::HighMinimum | DrillCause::TooFewBrokers);
+            !is_high || !it.changes.iter().any(is_step)
+        });
+        after.remarks.retain(|it| !it.changes.iter().any(is_step));
         if after.development {
             let mut causes = after.findings.iter().map(|it| it.cause);
             prop_assert!(causes.all(|it| it == DrillCause::OnlyBroker), "{after:#?}");
@@ -261,8 +274,9 @@ proptest! {
         for remark in &after.remarks {
             let minimums = ["min.insync.replicas=1", "min.isr=1"];
             prop_assert!(minimums.iter().any(|it| remark.message.contains(it)), "{after:#?}");
-            let text = &remark.changes.last().expect("it has a change").text;
-            prop_assert!(patch.steps.iter().any(|(_, own)| own == text), "{:?}", patch.steps);
+            let text = remark.changes.last().and_then(|it| it.text.as_ref()).expect("it has one");
+            let mut texts = patch.steps.iter().filter_map(|it| it.1.as_ref());
+            prop_assert!(texts.any(|it| it.lines().any(|it| it == text)), "{:?}", patch.steps);
         }
     }
 

@@ -5,11 +5,11 @@ use crate::allowed::Level;
 use crate::deployment::Tool;
 use crate::formats::image::{self, Image};
 use crate::formats::others::mentions_kafka;
-use crate::formats::{commands, programs};
+use crate::formats::{commands, programs, server};
 use crate::note::Problem;
 use crate::paths;
 use crate::reader::Reader;
-use crate::setup::Place;
+use crate::setup::{Place, Roles};
 use crate::syntax::yaml::Yaml;
 use crate::syntax::{Entry, find, shell};
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -158,8 +158,31 @@ impl Service {
         Kafka::of(self).is_some()
     }
 
+    pub fn is_only_controller(&self) -> bool {
+        let roles = |it: Kafka| server::roles(&find(&it.start.entries, "process.roles")?.value);
+        Kafka::of(self).and_then(roles) == Some(Roles::Controller)
+    }
+
+    /// Whether a host in lower case is this container, or one of this workload's pods.
+    pub fn answers_to(&self, host: &str) -> bool {
+        let short = host.split('.').next().unwrap_or_default();
+        let is_own = |own: &String| {
+            own.eq_ignore_ascii_case(host)
+                || self.namespace.is_some() && own.split('.').any(|it| it == short)
+        };
+        self.hosts.iter().any(is_own) || self.pod_number(host).is_some()
+    }
+
+    /// The number of this StatefulSet's pod in a host of the form `pod.service`.
+    pub fn pod_number(&self, host: &str) -> Option<u32> {
+        let mut labels = host.split('.');
+        let (set, number) = labels.next()?.rsplit_once('-')?;
+        let name = format!("{set}.{}", labels.next()?);
+        number.parse().ok().filter(|_| self.namespace.is_some() && self.hosts.contains(&name))
+    }
+
     pub fn is_zookeeper(&self) -> bool {
-        self.image.as_ref().is_some_and(|it| image::repository(&it.value).ends_with("zookeeper"))
+        self.image.as_ref().is_some_and(|it| image::is_zookeeper(&it.value))
             || self.runs("zookeeper-server-start") && !self.runs("kafka-server-start")
     }
 

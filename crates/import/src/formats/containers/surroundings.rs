@@ -9,6 +9,27 @@ use crate::reader::Reader;
 use crate::syntax::{Entry, find};
 use std::collections::BTreeSet;
 
+/// Records the names that lead to the nodes' containers, also to those that aren't started.
+pub fn add_hosts(nodes: &[Kafka], reader: &mut Reader) {
+    let named = &mut reader.named;
+    for service in nodes.iter().map(|node| node.service) {
+        let own = service.hosts.iter().map(|host| host.to_ascii_lowercase());
+        if service.namespace.is_none() {
+            named.containers.extend(own);
+            continue;
+        }
+        named.own_hosts.extend(own.flat_map(|it| Vec::from_iter(it.split('.').map(str::to_owned))));
+        named.own_hosts.insert(format!("{}-0", service.name));
+        // A pod that does run here can have a namesake in another Kubernetes cluster.
+        let copies = service.replicas.as_ref().map_or(Some(1), |it| it.value.parse::<u32>().ok());
+        let is_scaled_away = |host: &&String| {
+            service.pod_number(host).zip(copies).is_some_and(|(number, all)| number >= all)
+        };
+        let all = named.voters.values().chain(&named.bootstrap);
+        named.containers.extend(all.filter(is_scaled_away).cloned());
+    }
+}
+
 /// Notes the voters of a cluster whose address doesn't lead to their node.
 pub fn check_voters(nodes: &[Kafka], services: &[Service], reader: &mut Reader) {
     let hosts = || services.iter().flat_map(|service| &service.hosts);

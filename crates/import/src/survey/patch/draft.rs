@@ -1,9 +1,9 @@
 //! The files of a patch while it grows. An edit stays only if it helps, is on the list of safe
-//! edits, and makes no topic fare worse.
+//! edits, weakens nothing, and makes no topic fare worse.
 
 use super::edited;
 use crate::deployment::Risk;
-use crate::drill::{self, DrillChange, DrillReport, Options, rollout};
+use crate::drill::{self, DrillChange, DrillReport, Options, part, rollout, weakening};
 use crate::survey::{Group, Survey};
 use crate::{Input, Setup};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,6 +20,8 @@ pub enum Refusal {
     UnknownBrokers,
     /// It isn't on the list of safe edits, for this setup or another with the same file.
     Unlisted(Risk),
+    /// It lowers a replication factor or a minimum, or allows more risk, in any setup.
+    Weakens,
     /// The cluster would fare worse than it does now.
     Unsafe,
     /// So would another setup that has the same file.
@@ -41,7 +43,8 @@ pub fn changes(report: &DrillReport) -> impl Iterator<Item = &DrillChange> {
 
 impl<'a> Draft<'a> {
     pub fn new(survey: &'a Survey<'a>, options: &'a Options) -> Draft<'a> {
-        let originals = survey.groups.iter().map(|it| survey.setup(it, survey.inputs)).collect();
+        let originals =
+            survey.groups.iter().map(|it| as_drilled(survey, it, survey.inputs)).collect();
         Draft { survey, options, originals, texts: Texts::new() }
     }
 
@@ -52,7 +55,7 @@ impl<'a> Draft<'a> {
     pub fn drill(&self, group: &Group, texts: &Texts) -> Option<(Setup, DrillReport)> {
         let mut inputs: Vec<Input> = self.survey.inputs.to_vec();
         texts.iter().for_each(|(file, text)| inputs[*file].text = text);
-        let setup = self.survey.setup(group, &inputs);
+        let setup = as_drilled(self.survey, group, &inputs);
         let report =
             drill::report(&setup, &group.own(&inputs), self.options, drill::Purpose::Patch).ok()?;
         Some((setup, report))
@@ -78,7 +81,7 @@ impl<'a> Draft<'a> {
         !first.is_empty() && self.make(group, report, first) | self.make(group, report, second)
     }
 
-    /// The texts after some changes of a report.
+    /// The texts after some changes of a report. No edit gets into a patch in another way.
     pub fn try_changes(
         &self,
         group: &Group,
@@ -87,7 +90,8 @@ impl<'a> Draft<'a> {
     ) -> Result<Texts, Refusal> {
         let next = self.with_changes(group, made).ok_or(Refusal::NoEdit)?;
         let is_changed = |file: &usize| self.texts.get(file) != next.get(file);
-        let (mut harms_another, is_step) = (false, made.iter().any(|it| it.risk.is_some()));
+        let is_step = made.iter().any(|it| it.risk.is_some());
+        let (mut harms_another, mut weakens) = (false, false);
         for (other, original) in self.survey.groups.iter().zip(&self.originals) {
             if !other.files.iter().any(is_changed) {
                 continue;
@@ -100,19 +104,22 @@ impl<'a> Draft<'a> {
                 return Err(Refusal::Unlisted(risk));
             }
             let is_safe = rollout::is_safe(original, &setup);
+            let is_weaker = weakening::weakens(original, &setup);
+            weakens |= is_weaker;
             if !std::ptr::eq(other, group) {
                 harms_another |= !is_safe;
             } else if after.cannot_tell.len() > report.cannot_tell.len()
                 || made.iter().any(|change| is_left(change, &after))
             {
                 return Err(Refusal::NoEdit);
-            } else if !is_safe {
+            } else if !is_safe && !is_weaker {
                 return Err(Refusal::Unsafe);
             }
         }
         match (harms_another, is_step) {
             (true, _) => Err(Refusal::UnsafeForOthers),
             (_, true) => Err(Refusal::NoEdit),
+            _ if weakens => Err(Refusal::Weakens),
             _ => Ok(next),
         }
     }
@@ -131,6 +138,10 @@ impl<'a> Draft<'a> {
         }
         (!files.is_empty()).then_some(next)
     }
+}
+
+fn as_drilled(survey: &Survey, group: &Group, inputs: &[Input]) -> Setup {
+    part::with_usual_brokers(&survey.setup(group, inputs)).into_owned()
 }
 
 /// Whether a report still asks for a change. The lines move with an edit, so they aren't compared.
