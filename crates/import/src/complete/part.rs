@@ -42,6 +42,10 @@ pub fn check(reader: &mut Reader) {
     // These would take the part for the whole.
     reader.forget(|it| matches!(it, Problem::OneZooKeeper | Problem::UnknownVoters { .. }));
     reader.has_all_nodes &= !is_kraft;
+    // A dynamic quorum needn't name all its members, and no listing shows them.
+    if let Some((count, _)) = reader.voter_count.as_mut().filter(|_| name == BOOTSTRAP) {
+        *count = ENOUGH.max(*count);
+    }
     let is_listed = !reader.running.is_empty() || reader.topics.iter().any(Topic::is_listed);
     // What wasn't read may have the other servers.
     if !is_listed && !reader.has_unread_nodes() {

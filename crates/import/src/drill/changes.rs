@@ -172,7 +172,13 @@ impl Changes<'_> {
                     vec![step(files.texts.run, alter(subject))]
                 }
                 None if name == MIN_ISR => {
-                    let mut changes = files.set_on_servers(subject.role.minimum_setting(), value);
+                    let name = subject.role.minimum_setting();
+                    let mut changes = match value.parse() {
+                        Ok(lower) if lower < subject.minimum() => {
+                            files.lower_on_servers(name, lower)
+                        }
+                        _ => files.set_on_servers(name, value),
+                    };
                     if subject.role == Role::Transactions
                         && (subject.topic.is_listed() || !self.cluster.shows_all_topics())
                     {

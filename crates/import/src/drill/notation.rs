@@ -4,6 +4,7 @@
 
 use super::edit::{Edit, Kind, Leaf};
 use super::report::DrillChange;
+use super::subject::default_setting;
 use crate::Input;
 use crate::deployment::{Risk, Tool};
 use crate::note::{Note, Problem};
@@ -188,6 +189,11 @@ impl<'a> Files<'a> {
         self.replace_on_servers(name, &value.to_string(), &|old| old.number() < Some(value as u64))
     }
 
+    /// The same for the nodes that have a higher one.
+    pub fn lower_on_servers(&self, name: &'static str, value: usize) -> Vec<DrillChange> {
+        self.replace_on_servers(name, &value.to_string(), &|old| old.number() > Some(value as u64))
+    }
+
     fn replace_on_servers(
         &self,
         name: &'static str,
@@ -198,10 +204,11 @@ impl<'a> Files<'a> {
         let all = setup.nodes.iter().map(|node| &node.settings).chain([&setup.cluster]);
         let written = all.filter_map(|settings| settings.get(name)).filter(|it| is_wrong(it));
         let mut changes = self.replace(written.filter_map(|setting| self.edit(setting, value)));
-        let is_written =
-            |it: Option<&Setting>| it.is_some_and(|it| self.editable(it.origin).is_some());
-        let mut described = setup.brokers().filter(|node| node.is_described);
-        if changes.is_empty() || !described.all(|node| is_written(setup.setting(node, name))) {
+        let lacks_it = |node: &Node| match setup.setting(node, name) {
+            Some(own) => self.editable(own.origin).is_none() && is_wrong(own),
+            None => is_wrong(&default_setting(setup, name)),
+        };
+        if changes.is_empty() || setup.brokers().filter(|node| node.is_described).any(lacks_it) {
             changes.extend(self.add_to_servers(name, value));
         }
         self.with_risk(setup.cluster.deployment().risk(name), changes)

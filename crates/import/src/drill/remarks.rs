@@ -109,6 +109,8 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
     let is_in_no_rack = |node: &usize| cluster.rack_of[*node].is_none();
     let has_racks = !cluster.racks.is_empty();
     let counts_zookeeper = setup.has_note(|it| *it == Problem::OneZooKeeper);
+    let assumes_voters =
+        setup.voter_lists.is_empty() && setup.controllers().any(|node| !node.is_described);
     let resets_to = |value: &str| {
         let members = setup.clients.iter().filter(|it| it.settings.get("group.id").is_some());
         // A listing of groups doesn't show their settings.
@@ -133,7 +135,7 @@ pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
         (has(ClientKind::Consumer), t.without_positions),
         (resets_to("earliest"), t.resets_to_earliest),
         (resets_to("latest"), t.resets_to_latest),
-        (cluster.voters.is_empty() && !counts_zookeeper, t.without_controllers),
+        (cluster.voters.is_empty() && !counts_zookeeper || assumes_voters, t.without_controllers),
         (!has_racks, t.without_racks),
         (racks.any(|it| matches!(it.origin, Origin::Inferred(_))), t.without_real_racks),
         (has_racks && cluster.voters.iter().any(is_in_no_rack), t.without_controllers_racks),

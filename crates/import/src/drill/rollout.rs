@@ -2,6 +2,7 @@
 
 use super::changes::USUAL;
 use super::cluster::{Cluster, Health, Placed};
+use super::part;
 use super::subject::{Role, Subject, is_weak, server_setting};
 use crate::deployment::{self, Risk, Tool};
 use crate::note::Problem;
@@ -92,12 +93,18 @@ pub fn is_safe(old: &Setup, new: &Setup) -> bool {
     !is_worse(&reassigned, &before)
 }
 
-/// Whether `new` raises a broker's replication factor above the known number of brokers.
+/// Whether `new` raises a broker's replication factor above the known number of brokers. In a part
+/// of a cluster, so does a topic's.
 pub fn needs_unknown_brokers(old: &Setup, new: &Setup) -> bool {
-    ROLES.into_iter().any(|role| {
-        let factor = |setup| server_setting(setup, role.factor_setting()).number().unwrap_or(1);
-        factor(new) > factor(old) && may_lack_brokers(old, factor(new))
-    })
+    let is_too_wide = |(from, to): (&Topic, &Topic)| {
+        let factor = to.replication_factor.value;
+        factor > from.replication_factor.value && may_lack_brokers(old, factor.into())
+    };
+    part::is_part(old) && old.topics.iter().zip(&new.topics).any(is_too_wide)
+        || ROLES.into_iter().any(|role| {
+            let factor = |setup| server_setting(setup, role.factor_setting()).number().unwrap_or(1);
+            factor(new) > factor(old) && may_lack_brokers(old, factor(new))
+        })
 }
 
 /// Whether the brokers are assumed, and none of their settings asks for this many replicas already.
@@ -106,7 +113,7 @@ fn may_lack_brokers(setup: &Setup, replicas: u64) -> bool {
         let factor = server_setting(setup, role.factor_setting());
         matches!(factor.origin, Origin::File(_)) && factor.number() >= Some(replicas)
     };
-    let are_assumed = super::part::is_part(setup) && setup.brokers().any(|it| !it.is_described)
+    let are_assumed = part::is_part(setup) && setup.brokers().any(|it| !it.is_described)
         || setup.has_note(|it| matches!(it, Problem::BrokersAssumed { .. } | Problem::NoCluster));
     are_assumed && !ROLES.into_iter().any(shows_enough)
 }

@@ -172,6 +172,9 @@ fn choose_profiles(services: &mut Vec<Service>, project: &Project, reader: &mut 
     if !left_out.is_empty() && reader.choice.cluster.is_none() {
         reader.note(place, Problem::Profiles { left_out: left_out.join(", ") });
     }
+    // Only on Compose's own network is it certain that their names lead nowhere else.
+    let stopped = services.iter().filter(|it| !starts(it, &on) && !it.has_other_network);
+    reader.named.containers.extend(stopped.flat_map(|it| &it.hosts).map(|it| it.to_lowercase()));
     // Whichever profile creates topics, they end up in the cluster.
     services.retain(|service| starts(service, &on) || !is_node(service));
 }

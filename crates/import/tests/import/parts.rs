@@ -153,7 +153,8 @@ fn other_parts_get_no_answer() {
     };
     let old = |id, servers| format!("broker.id={id}\nzookeeper.connect={servers}\n{SOUND}");
     let controller = service("voter", &format!("node.id=1\nprocess.roles=controller\n{voters}"));
-    let chart = "overrideConfiguration: { default.replication.factor: 3 }\ncontroller:\n";
+    let chart = "overrideConfiguration:\n  default.replication.factor: 3\n  \
+                 min.insync.replicas: 2\ncontroller:\n";
     let other_set = combined("voters=0@east-0.all:1,1@west-0.all:1,2@south-0.all:1");
     let namesakes = combined("voters=0@a-0.all.east:1,1@a-0.all.west:1,2@a-0.all.south:1");
     for files in [
@@ -254,7 +255,8 @@ fn a_small_cluster_is_no_part() {
     let voters = combined("voters=0@a-0.all:1,1@a-1.all:1,2@a-2.all:1");
     check(&[("pods.yaml", &pods("a", 1, &(voters + SOUND)))], "NoMajority");
     let stopped = compose(SAFE, "").replace(" n3:\n", " n3:\n    scale: 0\n");
-    check(&[("compose.yml", &stopped)], "NoMajority");
+    check(&[("compose.yml", &stopped)], "TooFewBrokers");
+    check(&[("compose.yml", &stopped.replace("scale: 0", "profiles: [all]"))], "TooFewBrokers");
     for quorum in ["voters=1@192.0.2.1:1", "bootstrap.servers=localhost:1", "bootstrap.servers=a:1"]
     {
         let settings =

@@ -46,7 +46,8 @@ fn cases_have_their_answers_and_patches() {
             diff.lines().filter(|it| it.starts_with(['+', '-']) && !it.starts_with("--- a/"));
         lines.extend(changed.chain(hint).map(|it| format!("| {it}")));
         for (message, text) in &patch.steps {
-            lines.extend([message].into_iter().chain(text).map(|it| format!("> {it}")));
+            let text = text.iter().flat_map(|it| it.lines());
+            lines.extend([&**message].into_iter().chain(text).map(|it| format!("> {it}")));
         }
         let after = report(&new, None);
         let causes: Vec<_> = after.findings.iter().map(|it| it.cause).collect();
