@@ -65,7 +65,7 @@ const SAFE: &[(Tool, &[&str])] = &[
 pub enum Tool {
     /// Any that replaces containers, if the files don't show their data on a persistent volume.
     WithoutVolume,
-    /// Amazon MSK, if the cluster stays on one revision of its configuration. An edit makes another.
+    /// Amazon MSK, if the cluster stays on one revision of its configuration: an edit adds one.
     PinnedRevision(Option<u32>),
     /// Terraform's `aws_msk_topic`.
     MskTopic,

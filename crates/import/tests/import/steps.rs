@@ -23,7 +23,8 @@ fn check(name: &str, text: &str, held: Option<&str>) {
 fn terraform(revision: &str, of_cluster: &str, of_configuration: &str) -> String {
     format!(
         "resource \"aws_msk_configuration\" \"main\" {{\n  {of_configuration}\n  \
-         server_properties = <<END\ndefault.replication.factor=<factor>\nmin.insync.replicas=1\nEND\n}}\n\
+         server_properties = <<END\ndefault.replication.factor=<factor>\n\
+         min.insync.replicas=1\nEND\n}}\n\
          resource \"aws_msk_cluster\" \"main\" {{\n  kafka_version = \"3.6.0\"\n  {of_cluster}\n  \
          number_of_broker_nodes = 3\n  configuration_info {{\n    \
          arn = aws_msk_configuration.main.arn\n    revision = {revision}\n  }}\n}}\n\
@@ -50,7 +51,8 @@ fn an_edit_under_a_pinned_revision_is_a_step() {
         ("{ 'Fn::GetAtt': [Own, LatestRevision.Revision] }", None),
     ] {
         let stack = format!(
-            "Parameters: {{ Wanted: {{ Default: 4 }} }}\nResources:\n  Own:\n    Properties:\n      \
+            "Parameters: {{ Wanted: {{ Default: 4 }} }}\n\
+             Resources:\n  Own:\n    Properties:\n      \
              ServerProperties: |\n        default.replication.factor=<factor>\n        \
              min.insync.replicas=1\n  Bus:\n    Properties:\n      NumberOfBrokerNodes: 3\n      \
              BrokerNodeGroupInfo: {{}}\n      \
@@ -124,7 +126,8 @@ fn sixty_topics_get_one_step() {
     };
     let lowers = |n| {
         format!(
-            "kafka-topics.sh --create --topic t{n} --replication-factor 3 --config min.insync.replicas=3\n"
+            "kafka-topics.sh --create --topic t{n} --replication-factor 3 \
+             --config min.insync.replicas=3\n"
         )
     };
     let listed = |n| {

@@ -242,7 +242,11 @@ proptest! {
 
     /// For a folder, for the same files by name, and for any part of them.
     #[test]
-    fn a_patch_never_weakens(cluster in clusters(), others in surroundings(), kept in any::<u16>()) {
+    fn a_patch_never_weakens(
+        cluster in clusters(),
+        others in surroundings(),
+        kept in any::<u16>(),
+    ) {
         let all = [cluster, others].concat();
         let part = (0..).zip(&all).filter(|(at, _)| kept >> at & 1 == 1).map(|it| it.1.clone());
         for files in [within("repo", &all), within("repo", &part.collect()), all.clone()] {
