@@ -62,7 +62,7 @@ fn two_settings_on_one_line_are_both_patched() {
     let set = ["default.replication.factor", "offsets.topic.replication.factor"]
         .map(|it| (it, "1".into()));
     let (_, new) = patched(&within("repo", &cluster(3, 3, &set)));
-    assert_eq!(new[0].1.matches("value: \"3\"").count(), 2, "{}", new[0].1);
+    assert_eq!(new[0].1.matches("value: \"3\" }").count(), 2, "{}", new[0].1);
 }
 
 #[test]
