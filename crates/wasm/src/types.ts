@@ -1968,6 +1968,8 @@ export interface IncidentNotice {
   exception: string | null;
   /** The line of that exception, in the same file. */
   exception_line: number | null;
+  /** The latest one, if they aren't all the same. Otherwise `null`. */
+  latest: IncidentQuote | null;
   /** Name of the file, as it was given. */
   file: string;
   /** Line of the file, from 1. */
@@ -1988,12 +1990,32 @@ export interface IncidentPattern {
   line: number;
 }
 
+/** One warning or error of a group. */
+export interface IncidentQuote {
+  /** Its message. A long one lacks its middle. */
+  text: string;
+  /** Its name for `highwater lookup`; `null` if the catalogue lacks it. */
+  error: string | null;
+  /** What it means; `null` if the catalogue lacks it. */
+  meaning: string | null;
+  /** Its innermost exception. */
+  exception: string | null;
+  /** The line of that exception, in the same file. */
+  exception_line: number | null;
+  /** Name of the file, as it was given. */
+  file: string;
+  /** Line of the file, from 1. */
+  line: number;
+}
+
 export interface LookupAnswer {
   /** The most telling first. */
   entries: LookupEntry[];
   /** Examples that fit a question or a term, the best first, without those of the entries. */
   examples: LookupExample[];
   headings: LookupHeadings;
+  /** Stored questions to choose from, if none fits closely or the text has several sentences. Nothing is answered then. */
+  choices?: string[];
   /** The stored question that is answered. It can differ from what was asked. */
   question?: string;
   /** The answer to a question in words. */
