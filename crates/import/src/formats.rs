@@ -7,6 +7,7 @@ mod compose;
 mod connect;
 mod containers;
 pub mod deciding;
+pub mod ensemble;
 mod groups;
 mod helm;
 mod image;

@@ -122,6 +122,7 @@ pub fn may_matter(input: &Input) -> bool {
         || STARTS.iter().any(|start| name.starts_with(start))
         || formats::is_values_file(name)
         || has_variables
+        || !formats::ensemble::of_file(input.text).is_empty()
         || name.ends_with(".sh") && input.text.lines().all(only_sets)
         || ["kind: ConfigMap", "kind: Secret", "(id: ", "BrokerNodeGroupInfo"]
             .iter()

@@ -5559,7 +5559,7 @@ import-fixed-by-express = `{ $name }` can't have this value: Amazon MSK sets it 
 import-unsafe-value = `{ $name }` looks unsafe, and Highwater doesn't know what it applies to. Give it a safe value, or drill the output of `kafka-topics --describe` with your producers' settings
 import-chart-guessed = version 31 or older of the chart is a guess from these keys. Version 32 takes settings under `overrideConfiguration`. To be sure, add the `helm install` command with its `--version`
 import-profiles = nodes were left out, since their profiles are not on: { $names }
-import-one-zookeeper = with fewer than three ZooKeeper servers, no leader is elected while one is down
+import-one-zookeeper = with fewer than three ZooKeeper servers that vote, no leader is elected while one is down
 import-provisioned = consumer groups rely on this topic, so they work only once the provisioning job has run
 # $name, $others
 import-several = the files have several setups. This is the script of { $name }. For another, name its files: { $others }

@@ -8,10 +8,11 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::{fs, io};
 
-const ENDINGS: [&str; 19] = [
+const ENDINGS: [&str; 20] = [
     ".properties",
     ".conf",
     ".config",
+    "zoo.cfg",
     ".yml",
     ".yaml",
     ".json",

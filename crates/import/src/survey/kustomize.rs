@@ -2,7 +2,8 @@
 
 use super::Files;
 use crate::paths;
-use crate::syntax::yaml::Yaml;
+use crate::setup::Place;
+use crate::syntax::yaml::{self, Yaml};
 use std::collections::BTreeSet;
 
 /// The keys with which a kustomization changes what it takes in.
@@ -28,8 +29,12 @@ struct Kustomization {
     file: usize,
     /// The paths of its resources, each a file or a folder.
     resources: Vec<String>,
-    /// Whether one of its changes may be to Kafka.
-    changes: bool,
+    /// Whether one of its changes may decide a result, if it is to one of Kafka's resources.
+    decides: bool,
+    /// Whether it may be, whatever those are called.
+    is_for_any: bool,
+    /// The words of its changes, which have the names of their targets.
+    words: BTreeSet<String>,
 }
 
 pub struct Overlays {
@@ -63,17 +68,30 @@ impl Overlays {
                 |text: &str| DECIDING.iter().any(|it| text.to_ascii_lowercase().contains(it));
             let decides = root.get("replicas").or(root.get("replacements")).is_some()
                 || all.clone().any(decides);
-            let changes = root.get("components").is_some() || decides && { all }.any(is_kafkas);
+            let has_components = root.get("components").is_some();
+            let is_for_any = has_components || selects(&root) || all.clone().any(is_kafkas);
+            let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '-';
+            let words = all.flat_map(|text| text.split(|c| !is_in_name(c)));
             let resources =
                 texts(&["resources", "bases"]).into_iter().map(|it| paths::beside(input.name, &it));
-            overlays.all.push(Kustomization { file, resources: resources.collect(), changes });
+            overlays.all.push(Kustomization {
+                file,
+                resources: resources.collect(),
+                decides: decides || has_components,
+                is_for_any,
+                words: words.map(str::to_owned).collect(),
+            });
             overlays.patches.extend(patches.into_iter().filter(|it| !files.is_named(*it)));
         }
         overlays
     }
 
     /// The kustomizations that change one of these files, or resources that aren't here.
-    pub fn changing(&self, used: &BTreeSet<usize>) -> BTreeSet<usize> {
+    pub fn changing(&self, files: &Files, used: &BTreeSet<usize>) -> BTreeSet<usize> {
+        let wanted = used.iter().filter(|_| !self.all.is_empty());
+        let targets = BTreeSet::from_iter(wanted.flat_map(|file| resource_names(files, *file)));
+        let changes =
+            |it: &Kustomization| it.decides && (it.is_for_any || !it.words.is_disjoint(&targets));
         let takes_in = |start: &Kustomization| {
             let (mut seen, mut open) = (BTreeSet::new(), vec![start]);
             while let Some(own) = open.pop() {
@@ -89,6 +107,24 @@ impl Overlays {
             }
             false
         };
-        self.all.iter().filter(|it| it.changes && takes_in(it)).map(|it| it.file).collect()
+        self.all.iter().filter(|it| changes(it) && takes_in(it)).map(|it| it.file).collect()
     }
+}
+
+/// Whether a patch finds a StatefulSet or a ConfigMap by other means than its whole name.
+fn selects(root: &Yaml) -> bool {
+    let patches = ["patches", "patchesJson6902"].into_iter().flat_map(|key| root.items_at(key));
+    patches.filter_map(|patch| patch.get("target")).any(|target| {
+        target.text_at("kind").is_none_or(|kind| ["StatefulSet", "ConfigMap"].contains(&kind))
+            && target.text_at("name").is_none_or(|name| name.contains(['*', '+', '[', '?']))
+    })
+}
+
+/// Of the resources in a file that can run or configure a node.
+fn resource_names(files: &Files, file: usize) -> Vec<String> {
+    let text = crate::clean(files.inputs[file].text);
+    let parsed = yaml::parse(&text, Place { file, line: 1 }).ok();
+    let documents = parsed.into_iter().flat_map(|parsed| parsed.documents);
+    let others = documents.filter(|it| it.text_at("kind") != Some("Service"));
+    others.filter_map(|it| it.text_at("metadata.name").map(str::to_owned)).collect()
 }

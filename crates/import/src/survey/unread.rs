@@ -2,7 +2,7 @@
 
 use super::kustomize::Overlays;
 use super::{Files, Group, Source, compose, render};
-use crate::formats::{deciding, is_values_file, others};
+use crate::formats::{deciding, ensemble, is_values_file, others};
 use crate::reader::Choice;
 use crate::setup::Format;
 use crate::syntax::shell;
@@ -26,13 +26,15 @@ pub fn find(
     unpaired: &BTreeMap<usize, Problem>,
 ) -> Vec<Unread> {
     let used: &BTreeSet<usize> = &groups.iter().flat_map(|it| &it.files).copied().collect();
-    let overlaid = overlays.changing(used);
+    let overlaid = overlays.changing(files, used);
     let variables = [Format::Terraform, Format::Compose].map(|format| {
         let own = files.of_format(format).filter(|it| used.contains(it));
         deciding::variables(own.map(|file| files.inputs[file].text))
     });
     let loaded = files.inputs.iter().flat_map(|it| shell::loaded(it.text, &LOADING));
     let loaded: BTreeSet<&str> = loaded.map(paths::base).collect();
+    let names_zookeeper = |file: &usize| files.inputs[*file].text.contains("zookeeper.connect");
+    let has_zookeeper = used.iter().any(names_zookeeper);
     let unread = |file: usize| {
         let (Input { name, text }, format) = (files.inputs[file], files.outlines[file].format);
         let is_own = format == Some(Format::Script)
@@ -46,6 +48,9 @@ pub fn find(
             _ if let Some(problem) = unpaired.get(&file) => return refused(problem.clone()),
             _ if overlaid.contains(&file) => return refused(rendered(render::overlay(name))),
             false if is_aside => return None,
+            _ if has_zookeeper && ensemble::has_no_spare(&ensemble::of_file(text)) => {
+                return refused(Problem::OneZooKeeper);
+            }
             _ if let Some(it) = render::layer(files, file, groups) => return refused(rendered(it)),
             false if sets(files, file, &variables, &loaded) => {
                 return refused(render::variables(files, file).map_or(Problem::Layer, rendered));

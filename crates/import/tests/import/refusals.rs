@@ -258,3 +258,61 @@ fn one_cause_has_one_line() {
     let warnings = report(&repository(&[("server.properties", &text)]), None).warnings;
     assert_eq!(warnings.iter().filter(|it| it.contains("variable")).count(), 1, "{warnings:?}");
 }
+
+#[test]
+fn an_overlay_is_known_by_its_target() {
+    let base = "kind: StatefulSet\nmetadata: { name: log }\nspec:\n replicas: 3\n template:\n  \
+        spec:\n   containers:\n   - image: apache/kafka:3.8.0\n     env:\n     \
+        - { name: KAFKA_PROCESS_ROLES, value: 'broker,controller' }\n     \
+        - { name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '3' }\n";
+    let patch = |target: &str| {
+        format!(
+            "patches:\n- target: {target}\n  patch: '[{{op: add, path: /spec/replicas, value: 2}}]'"
+        )
+    };
+    for (change, expected) in [
+        ("replicas: [{ name: log, count: 2 }]".to_owned(), OPEN),
+        ("replicas: [{ name: log-viewer, count: 2 }]".to_owned(), PASS),
+        (patch("{ kind: StatefulSet, name: log }"), OPEN),
+        (patch("{ kind: StatefulSet }"), OPEN),
+        (patch("{ labelSelector: tier=data }"), OPEN),
+        (patch("{ kind: StatefulSet, name: db }"), PASS),
+        (patch("{ kind: Deployment }"), PASS),
+    ] {
+        let overlay = format!("resources: [../base]\n{change}\n");
+        check(&[("base/log.yaml", base), ("live/kustomization.yaml", &overlay)], expected);
+    }
+}
+
+#[test]
+fn an_observer_of_zookeeper_is_no_voter() {
+    let broker = |id: u8| {
+        format!(
+            "broker.id={id}\nzookeeper.connect=a:2181,b:2181,c:2181\ndefault.replication.factor=3\n"
+        )
+    };
+    let brokers = [1, 2, 3].map(|id| (format!("{id}/server.properties"), broker(id)));
+    for (role, expected) in [(":participant", PASS), ("", PASS), (":observer", OPEN)] {
+        let list =
+            format!("server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888{role}\n");
+        let mut files = Vec::from_iter(brokers.iter().map(|(name, text)| (&**name, &**text)));
+        files.push(("1/zoo.cfg", &list));
+        check(&files, expected);
+
+        let server = |name: &str| {
+            let list = list.replace('\n', " ");
+            format!("  {name}: {{ image: zookeeper, environment: {{ ZOO_SERVERS: '{list}' }} }}\n")
+        };
+        let node = |id: u8| {
+            format!(
+                "  n{id}:\n    image: confluentinc/cp-kafka:7.4.0\n    environment:\n      \
+                 KAFKA_BROKER_ID: {id}\n      KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n      \
+                 KAFKA_ZOOKEEPER_CONNECT: a:2181,b:2181,c:2181\n"
+            )
+        };
+        let services = ["a", "b", "c"].map(server).concat() + &[1, 2, 3].map(node).concat();
+        let result =
+            report(&repository(&[("compose.yml", &format!("services:\n{services}"))]), None);
+        assert_eq!(result.result, if expected == PASS { Passed } else { Findings }, "{role}");
+    }
+}

@@ -1,6 +1,7 @@
 //! The ZooKeeper servers of nodes in containers: whether the files run them, and how many.
 
 use super::{Kafka, Service};
+use crate::formats::ensemble;
 use crate::formats::server::{self, LOCAL, ZOOKEEPER};
 use crate::reader::Reader;
 use crate::setup::Metadata;
@@ -25,8 +26,13 @@ pub fn check(services: &[Service], node: &Kafka, reader: &mut Reader) {
         Some(only) if hosts.len() == 1 => vec![only],
         _ => all.clone(),
     };
+    let mut lists = counted.iter().flat_map(|it| ENSEMBLE.map(|name| find(&it.variables, name)));
     if let Some(1..=2) = copies(&counted) {
         reader.note_zookeeper(counted[0].place);
+    } else if let Some(list) =
+        lists.find_map(|it| it.filter(|it| ensemble::has_no_spare(&it.value)))
+    {
+        reader.note_zookeeper(list.place);
     }
     let Some(running) = copies(&all) else { return };
     // A server can have any image, so a container of its name counts too. So does the node's own.
@@ -44,7 +50,7 @@ pub fn check(services: &[Service], node: &Kafka, reader: &mut Reader) {
     }
     for (service, name) in counted.iter().flat_map(|it| ENSEMBLE.map(|name| (it, name))) {
         let Some(list) = find(&service.variables, name) else { continue };
-        let members = ensemble(&list.value);
+        let members = ensemble::hosts(&list.value);
         if members.len() > running && !members.iter().all(|host| has_container(&host)) {
             reader.named.outside.get_or_insert((name, list.place));
         }
@@ -55,14 +61,4 @@ pub fn check(services: &[Service], node: &Kafka, reader: &mut Reader) {
 fn copies(services: &[&Service]) -> Option<usize> {
     let of = |it: &&Service| it.replicas.as_ref().map_or(Some(1), |it| it.value.parse().ok());
     services.iter().map(of).try_fold(0_usize, |sum, own| sum.checked_add(own?))
-}
-
-/// The hosts in `server.1=a:2888:3888;2181 server.2=...`, or in `a:2888:3888;b:2888:3888`.
-fn ensemble(list: &str) -> Vec<String> {
-    let members = list.split([' ', ',', ';', '\n']).filter(|it| it.matches(':').count() >= 2);
-    let host = |member: &str| {
-        let address = member.rsplit('=').next().unwrap_or_default();
-        address.split(':').next().unwrap_or_default().to_ascii_lowercase()
-    };
-    members.map(host).collect()
 }
