@@ -5,6 +5,7 @@ mod baseline;
 mod compose;
 mod cores;
 mod kustomize;
+mod later;
 mod merge;
 mod patch;
 mod render;
@@ -89,7 +90,10 @@ pub fn sources(inputs: &[Input]) -> Vec<Source> {
 
 /// Whether a file in a folder is worth a closer look. Most files of a repository are not.
 pub fn may_matter(input: &Input) -> bool {
-    const MARKS: [&str; 18] = [
+    const MARKS: [&str; 21] = [
+        "scaleTargetRef",
+        "kubectl ",
+        "patches:",
         "ENV ",
         "port: 2181",
         "env:",
@@ -178,8 +182,12 @@ impl Files<'_> {
 
     /// The first document of a YAML file.
     fn yaml(&self, file: usize) -> Option<Yaml> {
+        self.documents(file).into_iter().next()
+    }
+
+    fn documents(&self, file: usize) -> Vec<Yaml> {
         let text = crate::clean(self.inputs[file].text);
-        yaml::parse(&text, Place { file, line: 1 }).ok()?.documents.into_iter().next()
+        yaml::parse(&text, Place { file, line: 1 }).map_or_else(|_| Vec::new(), |it| it.documents)
     }
 
     fn read(&self, files: &[usize], choice: &Choice) -> Reader {

@@ -4054,7 +4054,7 @@ import-unusable-volume = 這個節點的資料卷是隻讀的，或者另一個�
 import-other-cluster-id = 各節點的叢集 id 不同，可能無法組成一個叢集。請給所有節點相同的 id
 import-removes-data = 這條命令可能在每次啟動時刪除節點的資料。請去掉其中的 `rm`
 import-part-of-cluster = `{ $name }` 中有這些檔案不執行的伺服器，因此檔案只顯示了叢集的一部分。請連同這些檔案一起提供叢集的清單：`kafka-topics --describe` 和 `kafka-broker-api-versions` 的輸出
-import-ephemeral-metadata = 這個儲存空間保存叢集的 metadata，但不會在 pod 被替換後保留。如果這些 pod 同時被替換，metadata 就會遺失
+import-ephemeral-metadata = 這個儲存空間存放叢集的 metadata，但不會在 pod 被替換後保留。如果這些 pod 同時被替換，metadata 就會遺失
 
 ## What single failures do to a setup
 
@@ -4261,7 +4261,7 @@ drill-without-transactions = 交易：它們依賴 `__transaction_state` 中各�
 drill-get-steps = 沒有可以安全寫入修補檔的修改。要取得修改的步驟，請執行：{ $command }
 drill-part-of-cluster = 叢集的一部分
 drill-keep-metadata = 請為這些 pod 設定持久化的儲存空間。
-drill-risk-weaker = 這項修改可能減少訊息保存的份數，因此修補檔不會包含它。請先確認檔案顯示了你的全部 broker。{ $change }
+drill-risk-weaker = 這項修改可能減少訊息儲存的份數，因此修補檔不會包含它。請先確認檔案顯示了你的全部 broker。{ $change }
 drill-risk-revision = 叢集的設定由 `{ $pin }` 固定，因此只做這項修改不會有任何效果。它會產生新的修訂版本，請讓叢集也改用該版本。{ $change }
 drill-risk-held = `{ $name }` 可能使你的部署工具不套用這項修改。請確認它在叢集中生效。{ $change }
 drill-assumes-revision = 叢集的設定由 `{ $pin }` 固定。這裡假設檔案中的內容就是該修訂版本。

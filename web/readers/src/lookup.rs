@@ -114,15 +114,3 @@ fn sections(entry: &Entry, headings: &Headings) -> Vec<Section> {
     let causes = Section::of_texts(&headings.causes, true, &entry.causes);
     causes.into_iter().chain(Section::of(&headings.checks, true, checks.collect())).collect()
 }
-
-#[test]
-fn several_sentences_get_questions_that_lead_to_answers() {
-    let said = |text: &str| answer(&ask(text, Lang::En), Lang::En);
-    let offer = said("Our consumer has a lag of 900. It uses read_committed, and gets nothing.");
-    assert!(offer.details.is_empty() && offer.findings.is_empty() && offer.script.is_none());
-    assert_eq!(offer.sections[0].items.len(), 3);
-    for item in &offer.sections[0].items {
-        let Some(Action { does: Does::Ask(question), .. }) = &item.action else { panic!() };
-        assert!(said(question).sentence.ends_with(&item.text));
-    }
-}

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::{fs, io};
 
-const ENDINGS: [&str; 20] = [
+const ENDINGS: [&str; 21] = [
     ".properties",
     ".conf",
     ".config",
@@ -29,6 +29,7 @@ const ENDINGS: [&str; 20] = [
     "Makefile",
     "Dockerfile",
     ".toml",
+    ".service",
 ];
 /// These hold copies of a project's files, or other people's.
 const GENERATED: [&str; 4] = ["build", "node_modules", "target", "vendor"];

@@ -247,11 +247,13 @@ impl Changes<'_> {
         };
         let edit = deployment::replicas(topic.replication_factor.value as usize, factor);
         let risk = topic.settings.deployment().risk(edit);
-        files.with_risk(risk, self.write_factor(topic, place, factor.to_string()))
+        files.with_risk(risk, self.write_factor(topic, place, factor))
     }
 
-    fn write_factor(&self, topic: &Topic, place: Place, value: String) -> Vec<DrillChange> {
-        let (files, origin) = (&self.files, topic.replication_factor.origin);
+    fn write_factor(&self, topic: &Topic, place: Place, factor: usize) -> Vec<DrillChange> {
+        const ASSIGNMENT: &str = "--replica-assignment";
+        let (files, origin, value) =
+            (&self.files, topic.replication_factor.origin, factor.to_string());
         let own = |key: &str| Edit::value(place, key, &value);
         let listed = format!("{}:{}:", topic.name, topic.partition_count.value);
         let is_written = origin.place().is_some();
@@ -284,6 +286,14 @@ impl Changes<'_> {
                     (format!("{listed}{}", topic.replication_factor.value), listed + &value);
                 (Edit { place, kind: Kind::Words { old, new: new.clone() } }, new)
             }
+            _ if files.line(place).contains(ASSIGNMENT) => {
+                let text = format!("{ASSIGNMENT} {}", self.assignment(topic, factor));
+                return by_hand(files.replace([(own(ASSIGNMENT), text)]));
+            }
+            // A later reassignment has taken replicas away.
+            _ if files.line(place).contains(&format!("--replication-factor {value}")) => {
+                return Vec::new();
+            }
             _ if files.line(place).contains("--replication-factor") => {
                 (own("--replication-factor"), format!("--replication-factor {value}"))
             }
@@ -296,6 +306,16 @@ impl Changes<'_> {
             }
         };
         files.replace([rewrite])
+    }
+
+    /// As `kafka-topics.sh` takes it. The brokers take turns.
+    fn assignment(&self, topic: &Topic, factor: usize) -> String {
+        let ids = Vec::from_iter(self.cluster.setup.brokers().map(|it| it.id.value.to_string()));
+        let replicas = |first: usize| {
+            Vec::from_iter(ids.iter().map(String::as_str).cycle().skip(first).take(factor))
+                .join(":")
+        };
+        Vec::from_iter((0..topic.partition_count.value as usize).map(replicas)).join(",")
     }
 
     /// A plan for the first of the partitions, which `--plan` reads too. A script gets new

@@ -30,7 +30,8 @@ const OF_BROKERS: [&str; 5] = [
 ];
 
 /// A properties file has none of these endings.
-const NO_PROPERTIES: [&str; 7] = [".json", ".sh", ".toml", ".xml", ".hcl", ".j2", ".ini"];
+const NO_PROPERTIES: [&str; 8] =
+    [".json", ".sh", ".toml", ".xml", ".hcl", ".j2", ".ini", ".service"];
 
 /// Whether a text has sections or blocks, or its name says that it is something else.
 pub fn is_no_properties(name: &str, text: &str) -> bool {
@@ -104,6 +105,7 @@ pub fn mentions_kafka(name: &str, text: &str) -> bool {
             "bootstrap-servers",
             "insync.replicas",
             "rpk topic create",
+            "topic.creation.",
         ]
         .iter()
         .any(|it| text.contains(it))
@@ -140,7 +142,9 @@ pub fn weight(text: &str, has_only_tools: bool) -> Weight {
         ["Kafka", "KafkaCluster", "KafkaNodePool", "KafkaTopic"].contains(&kind)
             || is_image && !has_only_tools && line.split(' ').skip(1).any(names)
     };
-    let is_brokers = |key: &str| OF_BROKERS.iter().any(|end| letters(key).ends_with(end));
+    let is_brokers = |key: &str| {
+        OF_BROKERS.iter().any(|end| letters(key).ends_with(end)) && !key.contains("topic.creation.")
+    };
     let installs_kafka = |call: &Vec<shell::Word>| {
         call.windows(2).any(|it| it[1].text == "kafka" && !it[0].text.starts_with('-'))
     };

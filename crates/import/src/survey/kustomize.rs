@@ -2,8 +2,8 @@
 
 use super::Files;
 use crate::paths;
-use crate::setup::Place;
-use crate::syntax::yaml::{self, Yaml};
+use crate::setup::Format;
+use crate::syntax::yaml::Yaml;
 use std::collections::BTreeSet;
 
 /// The keys with which a kustomization changes what it takes in.
@@ -64,14 +64,10 @@ impl Overlays {
             let is_kafkas = |text: &str| {
                 ["kafka", "broker"].iter().any(|it| text.to_ascii_lowercase().contains(it))
             };
-            let decides =
-                |text: &str| DECIDING.iter().any(|it| text.to_ascii_lowercase().contains(it));
             let decides = root.get("replicas").or(root.get("replacements")).is_some()
                 || all.clone().any(decides);
             let has_components = root.get("components").is_some();
             let is_for_any = has_components || selects(&root) || all.clone().any(is_kafkas);
-            let is_in_name = |c: char| c.is_ascii_alphanumeric() || c == '-';
-            let words = all.flat_map(|text| text.split(|c| !is_in_name(c)));
             let resources =
                 texts(&["resources", "bases"]).into_iter().map(|it| paths::beside(input.name, &it));
             overlays.all.push(Kustomization {
@@ -79,7 +75,7 @@ impl Overlays {
                 resources: resources.collect(),
                 decides: decides || has_components,
                 is_for_any,
-                words: words.map(str::to_owned).collect(),
+                words: all.flat_map(words).map(str::to_owned).collect(),
             });
             overlays.patches.extend(patches.into_iter().filter(|it| !files.is_named(*it)));
         }
@@ -87,11 +83,9 @@ impl Overlays {
     }
 
     /// The kustomizations that change one of these files, or resources that aren't here.
-    pub fn changing(&self, files: &Files, used: &BTreeSet<usize>) -> BTreeSet<usize> {
-        let wanted = used.iter().filter(|_| !self.all.is_empty());
-        let targets = BTreeSet::from_iter(wanted.flat_map(|file| resource_names(files, *file)));
+    pub fn changing(&self, used: &BTreeSet<usize>, targets: &BTreeSet<String>) -> BTreeSet<usize> {
         let changes =
-            |it: &Kustomization| it.decides && (it.is_for_any || !it.words.is_disjoint(&targets));
+            |it: &Kustomization| it.decides && (it.is_for_any || !it.words.is_disjoint(targets));
         let takes_in = |start: &Kustomization| {
             let (mut seen, mut open) = (BTreeSet::new(), vec![start]);
             while let Some(own) = open.pop() {
@@ -120,11 +114,20 @@ fn selects(root: &Yaml) -> bool {
     })
 }
 
-/// Of the resources in a file that can run or configure a node.
-fn resource_names(files: &Files, file: usize) -> Vec<String> {
-    let text = crate::clean(files.inputs[file].text);
-    let parsed = yaml::parse(&text, Place { file, line: 1 }).ok();
-    let documents = parsed.into_iter().flat_map(|parsed| parsed.documents);
+pub fn decides(change: &str) -> bool {
+    DECIDING.iter().any(|it| change.to_ascii_lowercase().contains(it))
+}
+
+/// Each can be the name of a resource.
+pub fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-')
+}
+
+/// The names of those resources in these files that can run or configure a node.
+pub fn targets(files: &Files, used: &BTreeSet<usize>) -> BTreeSet<String> {
+    let all = files.of_format(Format::Kubernetes).chain(files.of_format(Format::Strimzi));
+    let own = all.filter(|file| used.contains(file));
+    let documents = own.flat_map(|file| files.documents(file));
     let others = documents.filter(|it| it.text_at("kind") != Some("Service"));
     others.filter_map(|it| it.text_at("metadata.name").map(str::to_owned)).collect()
 }

@@ -92,11 +92,15 @@ fn left_over(
         let refused = draft.try_changes(group, &report, &[change]).err();
         let refusal = match refused {
             Some(Refusal::Unlisted(risk)) => Some(risk),
-            Some(Refusal::Weakens) => Some(Risk::Weaker),
+            Some(Refusal::Weakens | Refusal::UnsafeForOthers { weakens: true }) => {
+                Some(Risk::Weaker)
+            }
             _ => None,
         };
         let stage = match (refused, refusal.or(change.risk)) {
-            (Some(Refusal::Unsafe | Refusal::UnsafeForOthers), _) => Stage::AfterReassignment,
+            (Some(Refusal::Unsafe | Refusal::UnsafeForOthers { .. }), _) => {
+                Stage::AfterReassignment
+            }
             _ if change.message == t.move_data => Stage::BeforeRollout,
             _ if change.needs_replicas => Stage::AfterReassignment,
             _ if only_broker.is_some_and(|it| it.changes.contains(change)) => Stage::ForProduction,
@@ -104,7 +108,7 @@ fn left_over(
             (_, Some(Risk::Of(_))) => Stage::WithRisk,
             (_, Some(Risk::Weaker) | None) => Stage::AfterRollout,
         };
-        let harms_others = refused == Some(Refusal::UnsafeForOthers);
+        let harms_others = matches!(refused, Some(Refusal::UnsafeForOthers { .. }));
         all.push(Step { stage, change: change.clone(), refusal, harms_others });
     }
     all.extend(reassigns.then(|| say(Stage::AfterRollout, t.reassign_existing)));

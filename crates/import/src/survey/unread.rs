@@ -1,7 +1,7 @@
 //! The files that are in no setup, and whether they can decide the result.
 
-use super::kustomize::Overlays;
-use super::{Files, Group, Source, compose, render};
+use super::kustomize::{self, Overlays};
+use super::{Files, Group, Source, compose, later, render};
 use crate::formats::{deciding, ensemble, is_values_file, others};
 use crate::reader::Choice;
 use crate::setup::Format;
@@ -26,7 +26,8 @@ pub fn find(
     unpaired: &BTreeMap<usize, Problem>,
 ) -> Vec<Unread> {
     let used: &BTreeSet<usize> = &groups.iter().flat_map(|it| &it.files).copied().collect();
-    let overlaid = overlays.changing(files, used);
+    let targets = kustomize::targets(files, used);
+    let overlaid = overlays.changing(used, &targets);
     let variables = [Format::Terraform, Format::Compose].map(|format| {
         let own = files.of_format(format).filter(|it| used.contains(it));
         deciding::variables(own.map(|file| files.inputs[file].text))
@@ -48,6 +49,7 @@ pub fn find(
             _ if let Some(problem) = unpaired.get(&file) => return refused(problem.clone()),
             _ if overlaid.contains(&file) => return refused(rendered(render::overlay(name))),
             false if is_aside => return None,
+            _ if later::changes(files, file, &targets) => return refused(Problem::Layer),
             _ if has_zookeeper && ensemble::has_no_spare(&ensemble::of_file(text)) => {
                 return refused(Problem::OneZooKeeper);
             }

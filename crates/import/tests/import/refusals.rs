@@ -259,12 +259,13 @@ fn one_cause_has_one_line() {
     assert_eq!(warnings.iter().filter(|it| it.contains("variable")).count(), 1, "{warnings:?}");
 }
 
+const LOG: &str = "kind: StatefulSet\nmetadata: { name: log }\nspec:\n replicas: 3\n template:\n  \
+    spec:\n   containers:\n   - image: apache/kafka:3.8.0\n     env:\n     \
+    - { name: KAFKA_PROCESS_ROLES, value: 'broker,controller' }\n     \
+    - { name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '3' }\n";
+
 #[test]
 fn an_overlay_is_known_by_its_target() {
-    let base = "kind: StatefulSet\nmetadata: { name: log }\nspec:\n replicas: 3\n template:\n  \
-        spec:\n   containers:\n   - image: apache/kafka:3.8.0\n     env:\n     \
-        - { name: KAFKA_PROCESS_ROLES, value: 'broker,controller' }\n     \
-        - { name: KAFKA_DEFAULT_REPLICATION_FACTOR, value: '3' }\n";
     let patch = |target: &str| {
         format!(
             "patches:\n- target: {target}\n  patch: '[{{op: add, path: /spec/replicas, value: 2}}]'"
@@ -280,7 +281,7 @@ fn an_overlay_is_known_by_its_target() {
         (patch("{ kind: Deployment }"), PASS),
     ] {
         let overlay = format!("resources: [../base]\n{change}\n");
-        check(&[("base/log.yaml", base), ("live/kustomization.yaml", &overlay)], expected);
+        check(&[("base/log.yaml", LOG), ("live/kustomization.yaml", &overlay)], expected);
     }
 }
 
@@ -314,5 +315,50 @@ fn an_observer_of_zookeeper_is_no_voter() {
         let result =
             report(&repository(&[("compose.yml", &format!("services:\n{services}"))]), None);
         assert_eq!(result.result, if expected == PASS { Passed } else { Findings }, "{role}");
+    }
+}
+
+#[test]
+fn what_changes_a_cluster_after_its_files_is_refused() {
+    let patches = |name: &str| {
+        format!("{{ patches: [{{ target: {{ name: {name} }}, patch: 'path: /spec/replicas' }}] }}")
+    };
+    let flux = |name| {
+        format!(
+            "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nspec: {}",
+            patches(name)
+        )
+    };
+    let argo = |name| {
+        let spec = format!("{{ source: {{ kustomize: {} }} }}", patches(name));
+        format!("apiVersion: argoproj.io/v1alpha1\nkind: Application\nspec: {spec}")
+    };
+    let scaler = |name: &str, least: u8| {
+        let spec = format!("{{ scaleTargetRef: {{ name: {name} }}, minReplicas: {least} }}");
+        format!("kind: HorizontalPodAutoscaler\nspec: {spec}")
+    };
+    let unit =
+        |more: &str| format!("[Service]\nExecStart=kafka-server-start.sh a.properties {more}");
+    let connector =
+        |factor: u8| format!("{{\n\"topic.creation.default.replication.factor\": \"{factor}\"\n}}");
+    for (name, text, expected) in [
+        ("flux.yaml", flux("log"), OPEN),
+        ("flux.yaml", flux("shop"), PASS),
+        ("argo.yaml", argo("log"), OPEN),
+        ("argo.yaml", argo("shop"), PASS),
+        ("hpa.yaml", scaler("log", 1), OPEN),
+        ("hpa.yaml", scaler("log", 3), PASS),
+        ("hpa.yaml", scaler("shop", 1), PASS),
+        ("up.sh", "kubectl scale sts/log --replicas=2".into(), OPEN),
+        ("up.sh", "kubectl scale sts/log --replicas=0".into(), PASS),
+        ("up.sh", "kubectl scale deploy/shop --replicas=2".into(), PASS),
+        ("up.sh", "kubectl set env sts/log KAFKA_NUM_REPLICA_FETCHERS=$N".into(), OPEN),
+        ("up.sh", "kubectl rollout status sts/log".into(), PASS),
+        ("kafka.service", unit("--override default.replication.factor=1"), OPEN),
+        ("kafka.service", unit(""), PASS),
+        ("pg.json", connector(1), OPEN),
+        ("pg.json", connector(3), PASS),
+    ] {
+        check(&[("log.yaml", LOG), (name, &text)], expected);
     }
 }

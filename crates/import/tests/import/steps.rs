@@ -1,6 +1,6 @@
 //! Edits that a deployment won't apply are steps, like steps are one, and assumptions are said.
 
-use crate::accounting::repository;
+use crate::accounting::{SAFE, compose, repository};
 use crate::surveys::{patched, report, within};
 
 /// With `held`, the patch is empty, a step has that word, and so has the pass after the edit.
@@ -207,4 +207,20 @@ fn a_clients_version_is_said_to_be_assumed() {
         let mut details = report.findings.iter().flat_map(|it| &it.details);
         assert_eq!([details.any(says), report.not_judged.iter().any(says)], [in_finding, in_pass]);
     }
+}
+
+#[test]
+fn a_step_for_a_topic_is_an_option_of_its_command() {
+    let written = |options: &str, plan: &[(&str, &str)]| {
+        let script =
+            format!("kafka-topics.sh --bootstrap-server n1:9092 --create --topic a {options}");
+        let (nodes, topics) = (compose(SAFE, ""), ("topics.sh", &*script));
+        let files = [&[("compose.yml", &*nodes), topics], plan].concat();
+        Vec::from_iter(patched(&repository(&files)).0.steps.into_iter().filter_map(|it| it.1))
+    };
+    let steps = written("--replica-assignment 1:2,2:3", &[]);
+    assert_eq!(steps, ["--replica-assignment 1:2:3,2:3:1"]);
+    let plan = r#"{"version":1,"partitions":[{"topic":"a","partition":0,"replicas":[1]}]}"#;
+    let steps = written("--partitions 1 --replication-factor 3", &[("plan.json", plan)]);
+    assert!(!steps.contains(&"--replication-factor 3".to_owned()), "{steps:?}");
 }

@@ -25,7 +25,7 @@ pub enum Refusal {
     /// The cluster would fare worse than it does now.
     Unsafe,
     /// So would another setup that has the same file.
-    UnsafeForOthers,
+    UnsafeForOthers { weakens: bool },
 }
 
 pub struct Draft<'a> {
@@ -117,7 +117,7 @@ impl<'a> Draft<'a> {
             }
         }
         match (harms_another, is_step) {
-            (true, _) => Err(Refusal::UnsafeForOthers),
+            (true, _) => Err(Refusal::UnsafeForOthers { weakens }),
             (_, true) => Err(Refusal::NoEdit),
             _ if weakens => Err(Refusal::Weakens),
             _ => Ok(next),
