@@ -38,6 +38,9 @@ use highwater_scenario::ast::Content;
 use highwater_scenario::generation::Generation;
 use highwater_scenario::text::{Text, normalize};
 
+/// The fewest voters of which one may fail.
+const ENOUGH: usize = 3;
+
 /// The largest file that is read, in bytes.
 pub const FILE_MAX: usize = 100_000_000;
 

@@ -45,11 +45,17 @@ impl Presence {
         Presence { others, ..Presence::default() }
     }
 
-    /// Takes note of a request, which writes to these `topics`. Returns whether its connection
-    /// only brings input, so that the program's faults must spare it.
-    pub fn note(&mut self, id: PeerId, kind: Option<RequestKind>, topics: &[String]) -> bool {
+    /// Takes note of a request. `written` decodes its topics. Returns whether its connection only
+    /// brings input, so that the program's faults must spare it.
+    pub fn note(
+        &mut self,
+        id: PeerId,
+        kind: Option<RequestKind>,
+        written: impl FnOnce() -> Vec<String>,
+    ) -> bool {
         let heard = self.heard.get_or_insert_default();
         heard.extend(kind.filter(|kind| !heard.contains(kind)));
+        let topics = if self.others.topics.is_empty() { Vec::new() } else { written() };
         let is_input =
             !topics.is_empty() && topics.iter().all(|it| self.others.topics.contains(it));
         let is_own = match (&self.others.requests, kind) {

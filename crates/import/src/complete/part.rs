@@ -4,14 +4,12 @@
 //! Servers are counted, and voters are matched by their ids. So it doesn't matter under which name
 //! or address the nodes of a whole cluster reach each other.
 
+use crate::ENOUGH;
 use crate::formats::server::{BOOTSTRAP, LOCAL, VOTERS, ZOOKEEPER};
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::{Metadata, Node, Origin, Place, Roles, Topic};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The fewest servers of which one may fail.
-const ENOUGH: usize = 3;
 
 /// The servers that the nodes name, and those that the files run. Hosts are in lower case.
 #[derive(Default)]

@@ -1,7 +1,6 @@
 //! ZooKeeper's own lists of its servers.
 
-/// The fewest voters of which one may fail.
-const ENOUGH: usize = 3;
+use crate::ENOUGH;
 
 /// Of `server.1=a:2888:3888;2181 server.2=...`, or of `a:2888:3888;b:2888:3888`.
 fn members(list: &str) -> impl Iterator<Item = &str> {

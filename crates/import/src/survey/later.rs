@@ -3,13 +3,12 @@
 
 use super::Files;
 use super::kustomize::{decides, words};
+use crate::ENOUGH;
 use crate::setup::Place;
 use crate::syntax::shell;
 use crate::syntax::yaml::Yaml;
 use std::collections::BTreeSet;
 
-/// The fewest nodes of which one may fail.
-const ENOUGH: u32 = 3;
 const PATCHES: [&str; 3] =
     ["spec.patches", "spec.source.kustomize.patches", "spec.source.kustomize.replicas"];
 
@@ -30,7 +29,7 @@ pub fn changes(files: &Files, file: usize, targets: &BTreeSet<String>) -> bool {
     };
     let is_scaler = |document: &Yaml| {
         let least = ["spec.minReplicas", "spec.minReplicaCount"].map(|it| document.text_at(it));
-        let least = least.into_iter().flatten().find_map(|it| it.parse::<u32>().ok());
+        let least = least.into_iter().flatten().find_map(|it| it.parse::<usize>().ok());
         document.text_at("spec.scaleTargetRef.name").is_some_and(|it| targets.contains(it))
             && least < Some(ENOUGH)
     };

@@ -253,7 +253,7 @@ proptest! {
         let open = (is_open, after.cannot_tell.len());
         let is_expected = servers == 1 && after.findings.is_empty();
         prop_assert_eq!(open, (is_expected, is_expected.into()));
-        // What only a lower value mends is left, with that value in a step.
+        // What only a lower value fixes is left, with that value in a step.
         let is_step = |change: &DrillChange| {
             let has_it = |text: &String| change.text.iter().any(|it| text.contains(it));
             let mut steps = patch.steps.iter().filter(|it| it.0.contains("so no patch does it"));

@@ -148,7 +148,7 @@ impl Driver {
             return;
         };
         let kind = request_kind(frame);
-        if presence.note(id, kind, &self.cluster.topics_written_by(frame)) {
+        if presence.note(id, kind, || self.cluster.topics_written_by(frame)) {
             self.gate.spared.insert(*socket);
         } else if kind.is_some() {
             self.gate.spared.remove(socket);

@@ -146,10 +146,6 @@ pub fn bypasses_kafka(test: &Test, trial: &Trial) -> bool {
     test.send.is_some() && test.results.is_some() && trial.ended.outcome.report.fetched == 0
 }
 
-pub fn topics_with_ids(trial: &Trial) -> BTreeSet<String> {
-    trial.survey.ids.values().flat_map(|trace| trace.topics.iter().cloned()).collect()
-}
-
 /// The same as [`flaw`], for a run without faults.
 pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
     let (t, due) = (texts(test.lang), trial.survey.due());
@@ -160,7 +156,7 @@ pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
         false => Some(t.cluster.nothing_connected.to_owned()),
         true if is_empty => Some(no_result(test, trial, t)),
         true if test.is_job() => old_lines(test, trial),
-        true if bypasses_kafka(test, trial) && topics_with_ids(trial).is_empty() => {
+        true if bypasses_kafka(test, trial) && trial.survey.topics_with_ids().is_empty() => {
             Some(t.service.no_id_in_kafka.to_owned())
         }
         true if due.clone().all(|(_, it)| it.results.is_empty()) => Some(

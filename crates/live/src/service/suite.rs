@@ -159,7 +159,7 @@ impl Bench<'_> {
             .extend(profile.as_ref().and_then(|it| summary::of_healthy(self.test, &trial, it)));
         if profile.is_some() && judge::bypasses_kafka(self.test, &trial) {
             let t = texts(self.test.lang);
-            let topics = judge::listed(&judge::topics_with_ids(&trial), t);
+            let topics = judge::listed(&trial.survey.topics_with_ids(), t);
             part.scenario.notes.push(t.service.topics_not_judged(&topics));
         }
         Ok((part, profile))

@@ -221,6 +221,10 @@ impl Survey {
         }
     }
 
+    pub fn topics_with_ids(&self) -> BTreeSet<String> {
+        self.ids.values().flat_map(|trace| trace.topics.iter().cloned()).collect()
+    }
+
     pub fn has_commit_from(&self, first: u32) -> bool {
         self.ids.range(first..).any(|(_, trace)| trace.is_committed)
     }
@@ -304,7 +308,7 @@ impl Profile {
         Profile {
             each: first.filter(|_| is_uniform).cloned(),
             common: places.reduce(|all, own| &all & &own).unwrap_or_default(),
-            topics_with_ids: survey.ids.values().flat_map(|it| it.topics.iter().cloned()).collect(),
+            topics_with_ids: survey.topics_with_ids(),
             lanes: done.flat_map(|(_, it)| &it.places).map(|(id, _)| lane(run, *id)).collect(),
             groups: groups.map(|(_, name)| name.to_owned()).collect(),
             outputs: written().map(|own| topic_of(run, own).to_owned()).collect(),
