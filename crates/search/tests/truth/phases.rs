@@ -1,11 +1,12 @@
 //! Phases cover every outage, and what the nodes say in them agrees with the history.
 
+use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use highwater_protocol::{Event, Micros, NodeId, PartitionId, Time};
 use highwater_sim::pause::at_once;
 use highwater_sim::schedule::{Client, ClientVerb};
-use highwater_sim::waits::{Ending, Outage, Phase, Replay, Wait, WaitKind};
+use highwater_sim::waits::{Ending, Outage, Phase, Replay, Timeout, Wait, WaitKind};
 use highwater_sim::{Action, ActionKind, Process, Run, Schedule, TraceEvent};
 
 use super::{Case, Claims, Exception, finished, for_generated, scripts, with_exceptions};
@@ -309,8 +310,8 @@ fn phases_cover_every_outage_and_are_true() {
     }
 }
 
-/// Makes a timer longer, wherever it is set.
-fn lengthen(schedule: &mut Schedule, setting: &str) {
+/// Makes a timer longer, wherever it is set: by about a third, and by `extra`.
+fn lengthen(schedule: &mut Schedule, setting: &str, extra: Micros) {
     let mut all: Vec<&mut Micros> = Vec::new();
     macro_rules! of {
         ($configs:expr, $($field:ident)*) => {
@@ -340,31 +341,68 @@ fn lengthen(schedule: &mut Schedule, setting: &str) {
         "zookeeper.session.timeout.ms" => 4,
         _ => 0,
     };
-    all.into_iter().for_each(|length| *length = *length * 137 / 100 + Micros::from_secs(more));
+    for length in all {
+        *length = *length * 137 / 100 + Micros::from_secs(more) + extra;
+    }
 }
 
-fn timers_move_ends(case: &Case, claims: &mut Claims) {
-    let endings = |run: &Run| -> Vec<_> {
+/// The phases of a run that ended before the run did.
+struct Endings(Vec<(Outage, Phase)>);
+
+impl Endings {
+    fn of(run: &Run) -> Endings {
         let each = phases(run)
             .into_iter()
             .flat_map(|(outage, own)| own.into_iter().map(move |phase| (outage, phase)));
-        each.filter(|(_, phase)| phase.ending != Ending::Open).collect()
+        Endings(each.filter(|(_, phase)| phase.ending != Ending::Open).collect())
+    }
+
+    fn with_longer(run: &Run, settings: &[&str], extra: Micros) -> Endings {
+        let mut schedule = run.schedule().clone();
+        settings.iter().for_each(|setting| lengthen(&mut schedule, setting, extra));
+        Endings::of(&finished(schedule))
+    }
+
+    /// The phase that has the obstacles and the end of one from another run.
+    fn twin(&self, outage: &Outage, phase: &Phase) -> Option<&Phase> {
+        let found = self.0.iter().find(|(own, other)| {
+            (own.waiter, own.partition, other.to) == (outage.waiter, outage.partition, phase.to)
+                && other.has_same_obstacles(phase)
+        });
+        found.map(|(_, twin)| twin)
+    }
+}
+
+fn timer(phase: &Phase) -> Option<Timeout> {
+    let Ending::Timeout(wait) = &phase.ending else { return None };
+    wait.timeout.filter(|_| wait.setting().is_some())
+}
+
+/// Whether a phase's timer has ended it, although its `twin` has a longer one.
+fn moves_after_all(run: &Run, outage: &Outage, phase: &Phase, twin: &Phase) -> bool {
+    let (Some(own), Some(other)) = (timer(phase), timer(twin)) else { return false };
+    let twin_with = |settings: &[&str], extra| {
+        Endings::with_longer(run, settings, extra).twin(outage, phase).cloned()
     };
-    let all = endings(&case.run);
-    for setting in all
-        .iter()
-        .filter_map(|(_, phase)| phase.setting())
-        .collect::<std::collections::BTreeSet<_>>()
-    {
-        let mut schedule = case.run.schedule().clone();
-        lengthen(&mut schedule, setting);
-        let others = endings(&finished(schedule));
+    if own.setting == other.setting {
+        // The timer was so overdue that the longer one ran out at the same check.
+        return own.due == other.due
+            && twin_with(&[own.setting], own.due.since(own.since)).is_none();
+    }
+    // A second timer stands in. The first must be enough without it, and the end must need one.
+    twin_with(&[other.setting], Micros::ZERO).is_some_and(|alone| timer(&alone) == Some(own))
+        && twin_with(&[own.setting, other.setting], Micros::ZERO).is_none()
+}
+
+fn timers_move_ends(case: &Case, claims: &mut Claims) {
+    let Endings(all) = Endings::of(&case.run);
+    for setting in BTreeSet::from_iter(all.iter().filter_map(|(_, phase)| phase.setting())) {
+        let others = Endings::with_longer(&case.run, &[setting], Micros::ZERO);
         for (outage, phase) in all.iter().filter(|(_, phase)| phase.setting() == Some(setting)) {
-            let stays = others.iter().any(|(own, other)| {
-                (own.waiter, own.partition, other.to) == (outage.waiter, outage.partition, phase.to)
-                    && other.has_same_obstacles(phase)
-            });
-            claims.check(setting, !stays, &(outage, phase));
+            let moves = others
+                .twin(outage, phase)
+                .is_none_or(|twin| moves_after_all(&case.run, outage, phase, twin));
+            claims.check(setting, moves, &(outage, phase));
         }
     }
 }
@@ -375,7 +413,6 @@ const UNMOVED: &[Exception] = &[
     (821156, "broker.session.timeout.ms"),
     (821504, "broker.session.timeout.ms"),
     (821534, "broker.session.timeout.ms"),
-    (821948, "broker.session.timeout.ms"),
     (821006, "replica.fetch.backoff.ms"),
     (821330, "replica.fetch.backoff.ms"),
     (820994, "replica.lag.time.max.ms"),
@@ -388,11 +425,6 @@ const UNMOVED: &[Exception] = &[
     (821084, "request.timeout.ms"),
     (821804, "request.timeout.ms"),
     (821834, "request.timeout.ms"),
-    (820238, "transaction.timeout.ms"),
-    (820940, "transaction.timeout.ms"),
-    (821384, "transaction.timeout.ms"),
-    (821924, "transaction.timeout.ms"),
-    (821948, "transaction.timeout.ms"),
     (820114, "zookeeper.session.timeout.ms"),
     (821608, "zookeeper.session.timeout.ms"),
 ];
