@@ -410,23 +410,17 @@ fn timers_move_ends(case: &Case, claims: &mut Claims) {
 /// KNOWN TO BE WRONG: a phase of these scripts names a timer, and ends at the same instant when
 /// that timer is longer. They are from the manual's 2,000 scripts.
 const UNMOVED: &[Exception] = &[
-    (821156, "broker.session.timeout.ms"),
-    (821504, "broker.session.timeout.ms"),
-    (821534, "broker.session.timeout.ms"),
-    (821006, "replica.fetch.backoff.ms"),
-    (821330, "replica.fetch.backoff.ms"),
-    (820994, "replica.lag.time.max.ms"),
-    (821720, "replica.lag.time.max.ms"),
-    (821732, "replica.lag.time.max.ms"),
-    (821897, "replica.lag.time.max.ms"),
-    (820430, "request.timeout.ms"),
-    (820748, "request.timeout.ms"),
-    (821048, "request.timeout.ms"),
-    (821084, "request.timeout.ms"),
-    (821804, "request.timeout.ms"),
-    (821834, "request.timeout.ms"),
+    // With `acks=0`, the outage ends when the starting broker accepts a connection. That doesn't
+    // need the registration, for which the chain waits.
     (820114, "zookeeper.session.timeout.ms"),
-    (821608, "zookeeper.session.timeout.ms"),
+    // The request times out and goes to the old leader again, which then stops. The chains look as
+    // they do when the timeout itself brings the news of the new leader.
+    (820430, "request.timeout.ms"),
+    // The consumer finds the new leader just after its fetch times out, but also without that.
+    (821048, "request.timeout.ms"),
+    // The session expires while the leader's smaller ISR is on its way. The controller commits
+    // both at once, and no chain says which has removed the follower.
+    (821504, "broker.session.timeout.ms"),
 ];
 
 #[test]

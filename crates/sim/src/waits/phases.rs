@@ -70,7 +70,46 @@ impl Phase {
     }
 
     fn is_part_of(&self, other: &Phase) -> bool {
-        self.obstacles().all(|own| other.obstacles().any(|wait| wait.is_same(own)))
+        self.obstacles().all(|own| other.has(own))
+    }
+
+    fn has(&self, wait: &Wait) -> bool {
+        self.chain.iter().any(|own| own.is_same(wait))
+    }
+
+    fn has_fault(&self) -> bool {
+        self.chain.iter().any(|wait| wait.kind.is_fault())
+    }
+
+    fn has_new_leader(&self) -> bool {
+        self.chain.iter().any(|wait| wait.kind == WaitKind::NewLeader)
+    }
+
+    /// Whether its timer has only allowed another attempt, which gets no further in `next`.
+    fn is_retried_in_vain(&self, next: &Phase) -> bool {
+        let Ending::Timeout(timer) = &self.ending else { return false };
+        // Another attempt helps only if it goes elsewhere, or if an obstacle has gone.
+        let is_repeated = !self.is_retry() && self.is_part_of(next);
+        // Whatever holds the next attempt up for long has an ending of its own.
+        let is_held_up = next.length() >= BRIEF && !next.is_retry() && !next.has_new_leader();
+        match timer.kind {
+            WaitKind::Metadata | WaitKind::IsrChange => is_repeated,
+            WaitKind::Backoff => is_held_up,
+            kind => kind.is_attempt() && (is_repeated && !self.has_new_leader() || is_held_up),
+        }
+    }
+
+    /// Whether the leader waits for a new ISR that no controller can confirm.
+    fn is_unconfirmed(&self) -> bool {
+        use WaitKind::{Controller, ControllerElection, IsrChange, NoController, Quorum};
+        let Some(change) = self.chain.iter().position(|wait| wait.kind == IsrChange) else {
+            return false;
+        };
+        // A chain has each wait once, so a follower's session may have led to the controller first.
+        let is_controller_out = self.chain.iter().any(|wait| {
+            matches!(wait.kind, Controller | ControllerElection | NoController | Quorum)
+        });
+        change + 1 < self.chain.len() || is_controller_out
     }
 
     /// Whether nothing was in the way but the time until the next attempt.
@@ -86,8 +125,7 @@ impl Phase {
 
     /// Whether no more has changed than that a broker's shutdown or start took its next step.
     fn goes_on_in(&self, next: &Phase) -> bool {
-        let mut new =
-            next.obstacles().filter(|wait| !self.obstacles().any(|own| own.is_same(wait)));
+        let mut new = next.obstacles().filter(|wait| !self.has(wait));
         self.has_same_obstacles(next)
             || self.ending == Ending::Progress
                 && !self.is_retry()
@@ -103,18 +141,13 @@ struct Merged(Phase, Micros, Time);
 impl Merged {
     fn append(&mut self, Merged(next, longest, ended): Merged) {
         let own = &mut self.0;
-        // Another attempt helps only if it goes elsewhere, or if an obstacle has gone.
-        let is_vain = matches!(&own.ending, Ending::Timeout(wait) if wait.kind.is_attempt())
-            && !own.is_retry()
-            && own.is_part_of(&next)
-            && own.obstacles().all(|wait| wait.kind != WaitKind::NewLeader);
         let is_voting = matches!(&own.ending, Ending::Timeout(wait)
             if wait.kind == WaitKind::ControllerElection);
         // A smaller ISR helps only if the controller can confirm it.
         let is_unconfirmed = matches!(&own.ending, Ending::Timeout(wait)
             if wait.kind == WaitKind::Followers)
-            && next.chain.iter().rev().skip(1).any(|wait| wait.kind == WaitKind::IsrChange);
-        if is_vain
+            && next.is_unconfirmed();
+        if own.is_retried_in_vain(&next)
             || is_unconfirmed
             || is_voting
             || next.to.since(self.2) >= SEQUEL
@@ -126,6 +159,46 @@ impl Merged {
         if longest > self.1 {
             (own.chain, own.seen, self.1) = (next.chain, next.seen, longest);
         }
+    }
+
+    /// The states from its ending's event to its end, and those after its end.
+    fn sequel<'a>(&self, states: &'a [Phase]) -> (&'a [Phase], &'a [Phase]) {
+        let Merged(phase, _, ended) = self;
+        let place = |time| states.partition_point(|state| state.to <= time);
+        (&states[place(*ended)..place(phase.to)], &states[place(phase.to)..])
+    }
+
+    /// What has ended the phase after its timer, if the end doesn't follow from that timer.
+    fn later_ending(&self, states: &[Phase]) -> Option<Ending> {
+        let Ending::Timeout(timer) = &self.0.ending else { return None };
+        let (sequel, _) = self.sequel(states);
+        let last = sequel.last()?;
+        let is_action = |state: &Phase| matches!(state.ending, Ending::Action(_));
+        // An action removes the fault before the timer has had its effect.
+        let repair = sequel.array_windows().find(|[state, next]| {
+            is_action(state) && state.has_fault() && !next.has_fault() && next.has(timer)
+        });
+        if let Some([state, _]) = repair {
+            return Some(state.ending.clone());
+        }
+        // A client that gives a request up gains nothing while it needs the same faulty server.
+        let is_server_out = timer.kind.is_attempt()
+            && !last.has_new_leader()
+            && last
+                .chain
+                .iter()
+                .any(|wait| wait.kind.is_fault() && Some(wait.node) == timer.peer());
+        (is_action(last) || is_server_out).then(|| last.ending.clone())
+    }
+
+    /// Whether the state after its timer goes on in the next phase, which only adds a fault to it.
+    fn reaches_into_next(&self, states: &[Phase]) -> bool {
+        let Merged(phase, _, ended) = self;
+        let ([state], [next, ..]) = self.sequel(states) else { return false };
+        matches!(phase.ending, Ending::Timeout(_))
+            && phase.seen < *ended
+            && state.is_part_of(next)
+            && next.obstacles().all(|wait| state.has(wait) || wait.kind.is_fault())
     }
 }
 
@@ -149,14 +222,9 @@ impl Ending {
 }
 
 /// Merges retries and brief states.
-pub(super) fn merged(states: Vec<Phase>) -> Vec<Phase> {
-    let mut all: Vec<Merged> = states
-        .into_iter()
-        .map(|state| {
-            let (length, end) = (state.length(), state.to);
-            Merged(state, length, end)
-        })
-        .collect();
+pub(super) fn merged(states: &[Phase]) -> Vec<Phase> {
+    let mut all: Vec<Merged> =
+        states.iter().map(|state| Merged(state.clone(), state.length(), state.to)).collect();
     all = joined(all, |last, next| last.has_same_obstacles(next));
     all = joined(all, |last, next| {
         last.length() < BRIEF || next.length() < BRIEF && next.ending == Ending::Open
@@ -176,7 +244,17 @@ pub(super) fn merged(states: Vec<Phase>) -> Vec<Phase> {
             None => phases.push(next),
         }
     }
-    let finish = |Merged(mut phase, ..)| {
+    for place in 1..phases.len() {
+        if phases[place - 1].reaches_into_next(states) {
+            let ended = phases[place - 1].2;
+            phases[place - 1].0.to = ended;
+            phases[place].0.from = ended;
+        }
+    }
+    let finish = |merged: Merged| {
+        let ending = merged.later_ending(states);
+        let Merged(mut phase, ..) = merged;
+        phase.ending = ending.unwrap_or(phase.ending);
         if phase.is_retry()
             && phase.length() > RETRIES
             && !matches!(phase.ending, Ending::Timeout(_))

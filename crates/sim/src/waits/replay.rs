@@ -107,7 +107,7 @@ impl Replay {
                 work += 1;
             }
             let over = watches.extract_if(.., |watch| watch.outage.when.1 <= now);
-            done.extend(over.map(|watch| (watch.outage, merged(watch.states))));
+            done.extend(over.map(|watch| (watch.outage, merged(&watch.states))));
         }
         order::sort_by_key(&mut done, |(outage, _)| *outage);
         done
@@ -155,10 +155,11 @@ impl Watch {
                         && next.timeout.map(|own| own.since) == wait.timeout.map(|own| own.since)
                 })
             };
-            let expired = last
-                .chain
-                .iter()
-                .rfind(|wait| wait.timeout.is_some_and(|own| own.due == now) && !runs_on(wait));
+            let expired = last.chain.iter().rfind(|wait| {
+                wait.timeout.is_some_and(|own| own.due == now)
+                    && !runs_on(wait)
+                    && takes_effect(wait, &chain)
+            });
             let expired = expired
                 .cloned()
                 .or_else(|| lapsed_session(&last.chain, &chain, now).filter(|_| action.is_none()));
@@ -181,6 +182,15 @@ impl Watch {
             self.states.push(Phase { from: now, to, chain, seen: now, ending: Ending::Open });
         }
     }
+}
+
+/// A leader's check of its followers ends no wait by itself. It works only through a smaller ISR,
+/// so the chain `after` it has to wait for that.
+fn takes_effect(expired: &Wait, after: &[Wait]) -> bool {
+    let is_shrinking = |wait: &Wait| {
+        matches!(wait.kind, WaitKind::IsrChange | WaitKind::IsrWrite) && wait.node == expired.node
+    };
+    expired.kind != WaitKind::Followers || after.iter().any(is_shrinking)
 }
 
 /// A new process can register once the old session is over, before the controller's next check.
