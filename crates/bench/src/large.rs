@@ -10,8 +10,9 @@ use highwater_sim::{Recording, Run};
 use std::time::Duration;
 
 const IDLE: [&str; 2] = ["1,000 idle partitions", "20 idle partitions"];
-const ROLL: &str = "roll, 1,950 partitions";
-const THIRTY: [&str; 2] = ["tenfold faults", "tenfold faults, alone"];
+pub const ROLL: &str = "roll, 1,950 partitions";
+pub const THIRTY_ALONE: &str = "tenfold faults, alone";
+const THIRTY: [&str; 2] = ["tenfold faults", THIRTY_ALONE];
 const USUAL: &str = "tenfold nothing";
 const TENFOLD: [&str; 4] = ["tenfold partitions", "tenfold records", "tenfold length", THIRTY[0]];
 

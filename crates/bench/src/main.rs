@@ -30,10 +30,18 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 /// A run may take this many times as long with every guarantee checked as without.
 const CHECKED_GOAL: f64 = 1.5;
-/// How many times as long as the probe with history these rows may take. For searches that counts
+/// How many times as long as the probe with history these rows may take. For searches and large
+/// scripts that counts
 /// with the usual 600 s only, since they ignore the options; 10 is about 1,000 schedules a second.
-const GOALS: [(&str, f64); 5] =
-    [(RECORDED, 5.0), (BATCHED, 3.5), (CRASHES, 10.0), (FOUR_KINDS, 10.0), (ODDS, 5.0)];
+const GOALS: [(&str, f64); 7] = [
+    (RECORDED, 5.0),
+    (BATCHED, 3.5),
+    (CRASHES, 10.0),
+    (FOUR_KINDS, 10.0),
+    (ODDS, 5.0),
+    (large::ROLL, 20.0),
+    (large::THIRTY_ALONE, 1.0),
+];
 const USAGE: &str = "options: --seconds N (simulated, 600), --rate N (records a second, 1000), \
                      --rounds N (5), --only TEXT (rows with this in their names)";
 

@@ -10,7 +10,7 @@ use crate::observed::Observed;
 use groups::GroupAccount;
 use health::Groups;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
-use highwater_sim::ledger::harms::Kind;
+use highwater_sim::ledger::harms::{Harms, Kind};
 use highwater_sim::ledger::{
     DELAY, Interval, Outages, RecordRun, TransactionFate, clipped, merged,
 };
@@ -88,6 +88,12 @@ pub(crate) struct Outage {
 impl Account {
     /// `ledger` is that of `run` as far as it has come.
     pub fn new(run: &Run, ledger: &Ledger) -> Account {
+        Account::with_harms(run, ledger, &Harms::new(run, ledger))
+    }
+
+    /// Internal: the same with the harms of the run's diagnosis.
+    #[doc(hidden)]
+    pub fn with_harms(run: &Run, ledger: &Ledger, harms: &Harms) -> Account {
         let (history, schedule) = (run.history(), run.schedule());
         let mut partitions = vec![PartitionAccount::default(); history.partitions.len()];
         let mut writers = vec![Vec::new(); partitions.len()];
@@ -143,9 +149,13 @@ impl Account {
             readers[index].extend(own.groups.iter().map(|it| ledger.consumers.len() + it.group));
             own.no_reads = outages(id, &readers[index], &of_reader);
         }
-        let point = Point::of(run, ledger);
+        let point = Point::of(run, ledger, harms);
         point.iter().for_each(|point| point::enter(point, run, ledger, &mut partitions));
-        Account { groups: Groups::new(run, ledger, &partitions, point.as_ref()), partitions, point }
+        Account {
+            groups: Groups::new(run, ledger, &partitions, harms, point.as_ref()),
+            partitions,
+            point,
+        }
     }
 
     /// That of a real cluster, of whose records nothing is known.

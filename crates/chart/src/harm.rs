@@ -1,13 +1,9 @@
 //! The one point of a drawing: the harm of the verdict's first line, with the verdict's figure.
 
 use crate::look::Tone;
-use crate::names::Names;
-use highwater_explain::assessment::worst_harm;
-use highwater_explain::headline::{Headline, Outage, Trouble};
 use highwater_explain::message::figures::{rough_duration, short_instant};
-use highwater_protocol::{Micros, Offset, PartitionId, Time};
-use highwater_sim::ledger::harms::{Harm, Kind, Part};
-use highwater_sim::ledger::{DELAY, total};
+use highwater_protocol::{Micros, PartitionId, Time};
+use highwater_sim::ledger::harms::{Aspect, Figure, Harm, Harms, Kind, Owner, Part, Severity};
 use highwater_sim::{Ledger, Run};
 use highwater_words::{ChartTexts, Lang, count};
 use std::collections::BTreeMap;
@@ -32,22 +28,9 @@ pub(crate) struct Label {
     pub since: Time,
 }
 
-/// The number in the verdict's first line.
-#[derive(Clone, Copy, Debug)]
-enum Figure {
-    /// The sum of the parts.
-    Records,
-    /// That of the worst partition.
-    Length(Micros),
-    Since(Time),
-    Offset(Offset),
-    NoWrites,
-}
-
 impl Point {
-    pub fn of(run: &Run, ledger: &Ledger) -> Option<Point> {
-        let (mut harm, statement) = worst_harm(run, ledger)?;
-        let figure = statement.map_or(Figure::Records, |it| narrow(&mut harm, &it, run));
+    pub fn of(run: &Run, ledger: &Ledger, harms: &Harms) -> Option<Point> {
+        let (harm, figure) = harms.worst(run, ledger)?;
         let mut shares = BTreeMap::new();
         for part in &harm.parts {
             *shares.entry(part.partition).or_insert(0) += part.amount;
@@ -68,77 +51,31 @@ impl Point {
         let (words, kind) = (highwater_words::chart(lang), self.harm.kind);
         let since = self.parts(partition).map(|(_, onset)| onset).min()?;
         let share: u64 = self.parts(partition).map(|(part, _)| part.amount).sum();
-        let mut texts = match self.figure {
-            Figure::Records => {
-                let [all, own] = [self.harm.amount(), share].map(|n| name(kind, &count(n), words));
-                let both = (all != own).then(|| words.mark_share(&all, &count(share)));
-                both.into_iter().chain([own]).collect()
-            }
-            Figure::Length(length) => {
+        let mut texts = match (&self.figure, self.figure.length(kind)) {
+            (_, Some(length)) => {
                 let own = partition.or(self.worst);
                 let length = rough_duration(if own == self.worst { length } else { Micros(share) });
                 let text = name(kind, &length, words);
                 let sum = (self.parts(own).count() > 1).then(|| words.mark_in_all(&text));
                 sum.into_iter().chain([text, length]).collect()
             }
-            Figure::Since(time) => vec![words.mark_stopped(&short_instant(time))],
-            Figure::Offset(offset) => vec![name(kind, &count(offset), words)],
-            Figure::NoWrites => Vec::new(),
+            (Figure::StoppedSince { since, .. }, _) => {
+                vec![words.mark_stopped(&short_instant(*since))]
+            }
+            (Figure::Offsets { high: offset, .. } | Figure::Loop { offset, .. }, _) => {
+                vec![name(kind, &count(*offset), words)]
+            }
+            (Figure::NoWrites, _) => Vec::new(),
+            (Figure::Amount(_) | Figure::Error { .. } | Figure::Outages { .. }, _) => {
+                let [all, own] = [self.harm.amount(), share].map(|n| name(kind, &count(n), words));
+                let both = (all != own).then(|| words.mark_share(&all, &count(share)));
+                both.into_iter().chain([own]).collect()
+            }
         };
-        if matches!(self.figure, Figure::Since(_) | Figure::NoWrites) {
+        if matches!(self.figure, Figure::StoppedSince { .. } | Figure::NoWrites) {
             texts.push(words.mark_no_writes.to_owned());
         }
         Some(Label { texts, tone: tone(kind), since })
-    }
-}
-
-/// Keeps the parts that a statement is about, and returns its figure.
-fn narrow(harm: &mut Harm, statement: &Headline, run: &Run) -> Figure {
-    let mut keep = |is_meant: &dyn Fn(&Part) -> bool| {
-        if harm.parts.iter().any(is_meant) {
-            harm.parts.retain(is_meant);
-        }
-    };
-    let lasting = |outage: &Outage| Figure::Length(total(&outage.intervals));
-    match statement {
-        Headline::NoWrites => Figure::NoWrites,
-        Headline::WritesStopped { since, .. } => {
-            keep(&|part| part.when.1 == run.now());
-            keep(&|part| part.when.0 + DELAY >= *since);
-            Figure::Since(*since)
-        }
-        Headline::WriteOutage(outage) | Headline::ReadOutage(outage) => {
-            keep(&|part| usize::from(part.of) == outage.client);
-            lasting(outage)
-        }
-        Headline::Missed { consumer, .. } => {
-            keep(&|part| run.schedule().consumers[usize::from(part.of)].name == *consumer);
-            Figure::Records
-        }
-        Headline::Waited(length) => {
-            keep(&|part| part.amount == length.0);
-            Figure::Length(*length)
-        }
-        Headline::NoLeader { time, .. } => Figure::Length(*time),
-        Headline::Group(statement) => {
-            keep(&|part| part.of == statement.group.0);
-            match &statement.trouble {
-                Trouble::Idle(outage) => lasting(outage),
-                Trouble::Stuck { longest, .. } => {
-                    keep(&|part| part.when == *longest);
-                    Figure::Length(longest.1.since(longest.0))
-                }
-                Trouble::WentBack { partition, from: offset, .. }
-                | Trouble::BeyondEnd { partition, committed: offset, .. }
-                | Trouble::Loop { partition, offset, .. } => {
-                    let names = Names::of(run, Lang::En);
-                    keep(&|it| it.partition.is_some_and(|id| names.partition(id) == *partition));
-                    Figure::Offset(*offset)
-                }
-                _ => Figure::Records,
-            }
-        }
-        _ => Figure::Records,
     }
 }
 
@@ -220,22 +157,11 @@ pub(crate) fn name(kind: Kind, figure: &str, words: &ChartTexts) -> String {
     }
 }
 
-/// Whether a harm's parts belong to consumer groups.
-pub(crate) fn is_of_group(kind: Kind) -> bool {
-    use Kind::*;
-    kind.is_of_output()
-        || matches!(kind, Skipped | Repeated | Loop | Behind | Idle | NeverRead | MemberFailed)
-        || matches!(kind, OffsetWentBack | OffsetBeyondEnd | CommitsStuck | ProcessedAndGone)
-}
-
 pub(crate) fn tone(kind: Kind) -> Tone {
-    use Kind::*;
-    match kind {
-        Lost | Skipped | Unwritten | Exposed | Diverged => Tone::Bad,
-        Missed | Repeated | WrittenAgain | ProcessedOutOfOrder | Loop | Behind | MemberFailed
-        | ReadAborted | ReadAndGone | ProcessedAndGone | OffsetWentBack | OffsetBeyondEnd => {
-            Tone::Reader
-        }
+    let is_of_reader = kind.aspect() == Aspect::Reads || kind.owner() == Owner::Group;
+    match kind.severity() {
+        Severity::Damage => Tone::Bad,
+        _ if is_of_reader && !kind.is_wait() => Tone::Reader,
         _ => Tone::Warn,
     }
 }

@@ -20,6 +20,18 @@
 //! **Architecture invariant:** this crate reads a history and never runs anything; it knows no
 //! browser and no file. Coordinates come from additions, products and quotients alone, so that
 //! the same history gives the same bytes on every machine.
+//!
+//! # Decisions
+//!
+//! - In the picture and in the charts, `content` decides what to show, `layout` reserves the
+//!   places, and `draw` fills them. A label takes its longest wording that fits, or is left out.
+//!   Widths are Arial's, from a table.
+//! - Both mark the first harm of the verdict, with its figure (`harm.rs`).
+//! - Each note and caption of the cluster's picture belongs to a part (`picture/parts.rs`). One
+//!   without a part is only in the whole picture. A figure's small chart follows the same parts
+//!   (`charts/timeline.rs`).
+//! - The element and `highwater docs` draw one `Figure`, and the element fits it into the height of
+//!   that still picture.
 
 mod account;
 mod animation;

@@ -32,6 +32,7 @@ use facts::cast::Cast;
 use facts::losses::Losses;
 use facts::{Facts, Form};
 use highwater_protocol::{PartitionId, Time};
+use highwater_sim::ledger::harms::Harms;
 use highwater_sim::{Ledger, PartitionHistory, Run};
 use highwater_words::{FlowTexts, Lang};
 use moments::Moment;
@@ -79,7 +80,7 @@ impl Flow {
             logs: shown.into_iter().map(|own| Facts::new(run, ledger, own)).collect(),
             cast: Cast::new(run, ledger, own, has_several),
             losses: Losses::new(run, ledger, (!has_several).then_some(partition)),
-            point: Point::of(run, ledger),
+            point: Point::of(run, ledger, &Harms::new(run, ledger)),
             moments: Vec::new(),
         };
         flow.moments =

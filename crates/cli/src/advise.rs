@@ -5,11 +5,10 @@ use crate::progress::Stage;
 use crate::run::{Checks, Ran, SLICE, ran};
 use crate::search::{self, Scope};
 use crate::{Answer, json, source};
+use highwater_explain::Verdict;
 use highwater_explain::counterfactual::{AdviceWriter, Advisor, Change, Trial, Work, grouped};
-use highwater_explain::headline::Tone;
 use highwater_explain::message::Sentences;
 use highwater_explain::verdict::remarks;
-use highwater_explain::{Headline, Verdict};
 use highwater_report::AdviceReport;
 use highwater_scenario::Lang;
 use highwater_scenario::secrets::mask;
@@ -84,9 +83,7 @@ fn nothing_to_try(verdict: &Verdict, lang: Lang, out: &mut impl Write) -> io::Re
     let texts = texts(lang).advice;
     let sentences = Sentences::new(verdict.why().run(), lang);
     let remarks = remarks(verdict.why(), &verdict.assessment, &sentences);
-    let is_well = verdict.assessment.tone() == Tone::Good && remarks.is_empty();
-    let is_untested = matches!(verdict.headline, Headline::Empty | Headline::NotGuaranteed(_));
-    if is_well || is_untested && remarks.is_empty() && !verdict.assessment.tone().is_harmful() {
+    if verdict.assessment.is_all_well() && remarks.is_empty() {
         return writeln!(out, "{}", texts.nothing);
     }
     writeln!(out, "{}", verdict.assessment.first_line(lang))?;

@@ -3,6 +3,12 @@
 //! Exit status: 0 success; 1 an expectation failed, `check` found errors, `drill` has a finding, or
 //! a file is not formatted; 2 the command could not run (wrong usage, an unreadable file, a script
 //! with errors, a run that takes too long).
+//!
+//! # Decisions
+//!
+//! - The tool writes files only through `files.rs`, and prints only through `terminal.rs`, which
+//!   removes control characters.
+//! - A closed output discards what is written, so every command ends with its own status.
 
 mod advise;
 mod arguments;

@@ -7,7 +7,7 @@ use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work};
 use highwater_explain::message::Sentences;
 use highwater_explain::message::figures::short_instant;
 use highwater_explain::message::why::value;
-use highwater_explain::why::{Group, Reference, Subject, concerns};
+use highwater_explain::why::{Group, Reference, Subject, Why, concerns};
 use highwater_report::FullWhyReport;
 use highwater_scenario::{Lang, Plan};
 use highwater_sim::Recording;
@@ -63,7 +63,7 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
         if i > 0 {
             writeln!(out)?;
         }
-        write(&why.tell_group(subject), &sentences, paint, out)?;
+        write(why, &why.tell_group(subject), &sentences, paint, out)?;
     }
     if subjects.is_empty() {
         writeln!(out, "{}", sentences.nothing())?;
@@ -106,12 +106,14 @@ fn first_advice(text: &str, plan: &Plan, verdict: &Verdict, lang: Lang) -> Optio
 }
 
 fn write(
+    why: &Why<'_>,
     group: &Group,
     sentences: &Sentences,
     paint: Paint,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    let (explanation, mut lines) = (&group.explanation, sentences.group(group).into_iter());
+    let explanation = &group.explanation;
+    let mut lines = sentences.diagnosed(why, group).into_iter();
     let time = short_instant(explanation.subject.time);
     writeln!(out, "{}  {}", paint.dim(&time), paint.bold(&lines.next().unwrap_or_default()))?;
     for line in lines {

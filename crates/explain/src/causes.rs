@@ -2,8 +2,6 @@
 //! its schedule again with fewer faults, with fixes of Kafka and with other seeds.
 
 use crate::assessment::Assessment;
-use crate::harms;
-use crate::headline::Totals;
 use crate::why::Bug;
 use highwater_scenario::Plan;
 use highwater_sim::Run;
@@ -73,10 +71,10 @@ pub struct Inquiry {
 impl Inquiry {
     /// Without the `plan`, faults have no lines: see [`Fault::all`].
     pub fn new(plan: Option<&Plan>, run: &Run, verdict: &Assessment) -> Inquiry {
-        let harms: Vec<Harm> = verdict.stated().map(|(_, harm)| harm.clone()).collect();
+        let harms: Vec<Harm> = verdict.harms.stated().map(|(_, harm)| harm.clone()).collect();
         let replay = Replay::new(run, harms.iter().flat_map(longest_outages).collect());
         let lines = plan.map(|plan| &plan.action_lines[..]);
-        Inquiry { runner: Runner::new(run, lines, &harms, harms::of), harms, replay }
+        Inquiry { runner: Runner::new(run, lines, &harms), harms, replay }
     }
 
     /// Lowers the budget to this many events.
@@ -193,9 +191,7 @@ async fn chance_in(runner: &mut Runner, harm: &Harm, trials: &[Trial]) -> Option
 impl Causes {
     /// Finds them without pauses.
     pub fn of(plan: Option<&Plan>, run: &Run) -> Causes {
-        let ledger = run.ledger();
-        let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
-        at_once(Inquiry::new(plan, run, &assessment).causes())
+        at_once(Inquiry::new(plan, run, &Assessment::of(run, &run.ledger())).causes())
     }
 
     pub fn cause(&self, kind: Kind) -> Option<&Cause> {

@@ -18,7 +18,7 @@ mod peers;
 mod price;
 mod proof;
 mod racks;
-mod remedies;
+pub(crate) mod remedies;
 mod settings;
 mod shape;
 mod storage;
@@ -26,6 +26,7 @@ mod summary;
 mod upgrade;
 mod writer;
 
+pub use crate::released::HarmKind;
 pub use advisor::{Advisor, Work};
 pub use change::{Burden, Change, Owner};
 pub use figures::{Figures, GroupFigures, PartitionFigures, ProducerFigures};
@@ -51,152 +52,15 @@ pub struct Harm {
     pub of: u16,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum HarmKind {
-    /// Records that were acknowledged are gone.
-    Lost,
-    /// Records are in the log more than once.
-    Duplicated,
-    /// Records were refused or timed out, or had no response until the run ended.
-    Failed,
-    /// Writes stopped for a while, or were slow.
-    Waited,
-    /// A partition had no working leader for a while.
-    Leaderless,
-    /// Acknowledged records are neither safe nor lost at the end.
-    AtRisk,
-    /// A consumer got nothing for a while, although there were committed records.
-    Unread,
-    /// A group went past committed records without processing them.
-    Skipped,
-    /// A group processed records again.
-    Repeated,
-    /// A group processed nothing for a while, although there were committed records.
-    Idle,
-    /// A group's committed offset stood still for a while, because commits failed.
-    CommitsStuck,
-    /// Records are in the log after a later one.
-    Reordered,
-    /// Records hang in a transaction, or are visible although it wasn't committed.
-    Misdecided,
-    /// Inputs of a group are missing from its output.
-    Unwritten,
-    /// Inputs of a group are in its output more than once.
-    WrittenAgain,
-    /// A group doesn't keep up.
-    #[doc(hidden)]
-    Behind,
-    /// Acknowledged records were aborted against their application's will.
-    #[doc(hidden)]
-    Aborted,
-    /// Throttled replicas lack records at the end. It is the harm of the first such partition.
-    #[doc(hidden)]
-    Throttled,
-    // The others are the ledger's kinds of the same names.
-    #[doc(hidden)]
-    Diverged,
-    #[doc(hidden)]
-    Missed,
-    #[doc(hidden)]
-    NeverRead,
-    #[doc(hidden)]
-    MemberFailed,
-    #[doc(hidden)]
-    ProducerFailed,
-    #[doc(hidden)]
-    ProcessedOutOfOrder,
-    #[doc(hidden)]
-    ReadAborted,
-    #[doc(hidden)]
-    OffsetWentBack,
-    #[doc(hidden)]
-    OffsetBeyondEnd,
-    #[doc(hidden)]
-    ReadAndGone,
-    #[doc(hidden)]
-    ProcessedAndGone,
-    #[doc(hidden)]
-    Unfinished,
-}
-
-impl HarmKind {
-    /// Whether it is measured in time, not in records.
-    pub fn is_time(self) -> bool {
-        use HarmKind::{CommitsStuck, Idle, Leaderless, Unread, Waited};
-        matches!(self, Waited | Leaderless | Unread | Idle | CommitsStuck)
+impl Harm {
+    fn new(kind: Kind, of: u16) -> Harm {
+        Harm { kind: HarmKind::against(kind), of }
     }
 
-    pub fn is_of_group(self) -> bool {
-        use HarmKind::*;
-        matches!(self, Skipped | Repeated | Idle | CommitsStuck | Unwritten | WrittenAgain | Behind)
-            || matches!(self, NeverRead | MemberFailed | ProcessedOutOfOrder | ProcessedAndGone)
-            || matches!(self, OffsetWentBack | OffsetBeyondEnd)
-    }
-
-    /// Internal: the advice against a kind of the ledger's.
-    #[doc(hidden)]
-    pub fn against(kind: Kind) -> HarmKind {
-        match kind {
-            Kind::Writes | Kind::Slow => HarmKind::Waited,
-            Kind::Reads => HarmKind::Unread,
-            Kind::Repeated | Kind::Loop => HarmKind::Repeated,
-            Kind::Exposed | Kind::Hanging => HarmKind::Misdecided,
-            Kind::Lost => HarmKind::Lost,
-            Kind::Duplicated => HarmKind::Duplicated,
-            Kind::Failed => HarmKind::Failed,
-            Kind::Aborted => HarmKind::Aborted,
-            Kind::Leaderless => HarmKind::Leaderless,
-            Kind::AtRisk => HarmKind::AtRisk,
-            Kind::Skipped => HarmKind::Skipped,
-            Kind::Idle => HarmKind::Idle,
-            Kind::CommitsStuck => HarmKind::CommitsStuck,
-            Kind::Reordered => HarmKind::Reordered,
-            Kind::Unwritten => HarmKind::Unwritten,
-            Kind::WrittenAgain => HarmKind::WrittenAgain,
-            Kind::Behind => HarmKind::Behind,
-            Kind::Diverged => HarmKind::Diverged,
-            Kind::Missed => HarmKind::Missed,
-            Kind::NeverRead => HarmKind::NeverRead,
-            Kind::MemberFailed => HarmKind::MemberFailed,
-            Kind::ProducerFailed => HarmKind::ProducerFailed,
-            Kind::ProcessedOutOfOrder => HarmKind::ProcessedOutOfOrder,
-            Kind::ReadAborted => HarmKind::ReadAborted,
-            Kind::OffsetWentBack => HarmKind::OffsetWentBack,
-            Kind::OffsetBeyondEnd => HarmKind::OffsetBeyondEnd,
-            Kind::ReadAndGone => HarmKind::ReadAndGone,
-            Kind::ProcessedAndGone => HarmKind::ProcessedAndGone,
-            Kind::Unfinished => HarmKind::Unfinished,
-        }
-    }
-
-    /// The ledger's kind, for one of those that have its name.
-    fn in_ledger(self) -> Option<Kind> {
-        use Kind::*;
-        let own = [
-            Diverged,
-            Missed,
-            NeverRead,
-            MemberFailed,
-            ProducerFailed,
-            ProcessedOutOfOrder,
-            ReadAborted,
-            OffsetWentBack,
-            OffsetBeyondEnd,
-            ReadAndGone,
-            ProcessedAndGone,
-            Unfinished,
-        ];
-        own.into_iter().find(|kind| HarmKind::against(*kind) == self)
-    }
-
-    /// Whether it is about what became of records, not about getting them in or out.
-    fn is_of_data(self) -> bool {
-        use HarmKind::{Aborted, Failed, NeverRead, ProducerFailed, Throttled, Unfinished};
-        !self.is_time()
-            && !matches!(
-                self,
-                Failed | Aborted | Throttled | Unfinished | NeverRead | ProducerFailed
-            )
+    /// The ledger's kind. Slow writes count as `Writes`, a loop as `Repeated`, and a hanging
+    /// transaction as `Exposed`.
+    fn ledger_kind(self) -> Kind {
+        self.kind.kind()
     }
 }
 
@@ -276,7 +140,7 @@ pub fn grouped(all: &[Advice]) -> Vec<(usize, usize)> {
     let mut groups: Vec<(usize, usize)> = Vec::new();
     for (index, advice) in all.iter().enumerate() {
         let is_alike = |(first, _): &&mut (usize, usize)| {
-            [advice, &all[*first]].iter().all(|it| it.harm.kind == HarmKind::Leaderless)
+            [advice, &all[*first]].iter().all(|it| it.harm.ledger_kind() == Kind::Leaderless)
                 && results(&all[*first]) == results(advice)
         };
         match groups.iter_mut().find(is_alike) {

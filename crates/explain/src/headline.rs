@@ -1,9 +1,7 @@
-//! What a verdict can say about a run, one statement at a time. [`crate::assessment`] decides which
-//! statements apply.
+//! What a verdict can say about a run, one statement at a time, as earlier releases had it.
+//! `released` builds these from the assessment.
 
-use crate::assessment::Assessment;
 use crate::message::figures::{count, rough_duration};
-use crate::message::headline;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{Acks, ErrorCode, Micros, Offset, Time};
 use highwater_scenario::Lang;
@@ -202,34 +200,6 @@ impl Tone {
 
     pub fn is_harmful(self) -> bool {
         matches!(self, Tone::Fair | Tone::Bad)
-    }
-}
-
-impl Headline {
-    /// The worst that can be said about a run.
-    pub fn new(run: &Run, totals: &Totals, ledger: &Ledger) -> Headline {
-        Assessment::new(run, totals, ledger).headline().clone()
-    }
-
-    /// Whether it says that a group skipped records.
-    pub fn is_skip(&self) -> bool {
-        matches!(self, Headline::Group(GroupStatement { trouble: Trouble::Skipped(_), .. }))
-    }
-
-    pub fn tone(&self) -> Tone {
-        match self {
-            Headline::Lost(_) => Tone::Bad,
-            _ if self.is_skip() => Tone::Bad,
-            Headline::Delivery(Delivery { kind: Kind::Unwritten | Kind::Exposed, .. }) => Tone::Bad,
-            Headline::Good | Headline::ExactlyOnce { .. } => Tone::Good,
-            Headline::NotGuaranteed(_) | Headline::Empty => Tone::Neutral,
-            _ => Tone::Fair,
-        }
-    }
-
-    /// As the first sentence of a verdict, which always says what became of the data.
-    pub fn sentence(&self, lang: Lang) -> String {
-        headline::first_sentence(self, lang)
     }
 }
 

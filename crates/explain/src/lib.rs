@@ -1,5 +1,14 @@
 //! Why: from what happened in a run, backwards along its causes, to the faults and settings that
 //! explain it; as data first, as sentences in three languages last.
+//!
+//! # Decisions
+//!
+//! - `assessment` says what happened and how the run ends, without a replay. `diagnosis` adds the
+//!   reasons and the remedies, once for a run. `message` and `counterfactual` select from it.
+//! - `families` has the words and the remedies of each harm and rule.
+//! - `why` explains single events, and gathers the evidence for the diagnosis.
+//! - `released` builds `Headline` and `HarmKind` from the diagnosis. Only `why/released.rs` turns
+//!   phases into the reasons of earlier releases.
 
 pub mod assessment;
 #[doc(hidden)]
@@ -8,17 +17,19 @@ pub mod causes;
 pub mod contrast;
 pub mod counterfactual;
 mod deprecated;
+#[doc(hidden)]
+pub mod diagnosis;
+mod families;
 pub mod groups;
-mod harms;
 pub mod headline;
 pub mod message;
 mod notice;
+mod released;
 pub mod rolling;
 pub mod standing;
 #[doc(hidden)]
 pub mod sweep;
 pub mod synopsis;
-mod throttled;
 pub mod unfinished;
 pub mod verdict;
 mod weaker;

@@ -9,6 +9,7 @@ pub mod figures;
 pub mod gist;
 pub mod groups;
 pub mod headline;
+mod last_state;
 mod names;
 pub mod rolling;
 mod roster;
@@ -17,7 +18,7 @@ mod scope;
 pub mod story;
 mod transactions;
 pub mod verdict;
-mod waits;
+pub(crate) mod waits;
 pub mod why;
 
 pub use highwater_words::WhyTexts as Texts;

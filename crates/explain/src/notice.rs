@@ -4,17 +4,13 @@
 pub(crate) mod late;
 mod limits;
 
-use crate::assessment::SLOW;
 use crate::message::figures::{count, rough_duration, short_instant};
-use crate::rolling::Rolling;
-use crate::throttled::Throttled;
 use crate::unfinished::last_recovery;
 use highwater_protocol::transaction::Ending;
 use highwater_protocol::{Event, Micros, NodeId, Time};
 use highwater_scenario::{Lang, Names};
-use highwater_sim::Action;
 use highwater_sim::ledger::Ledger;
-use highwater_sim::ledger::harms::Part;
+use highwater_sim::ledger::harms::{Operation, SLOW, Throttled};
 use highwater_sim::{ActionTarget, Run, TraceEvent, WorldEvent};
 use highwater_trials::Fault;
 use highwater_words::{CauseTexts, bytes};
@@ -100,7 +96,7 @@ pub(crate) enum Notice {
 }
 
 impl Notice {
-    pub(crate) fn all(run: &Run, ledger: &Ledger) -> Vec<Notice> {
+    pub(crate) fn all(run: &Run, ledger: &Ledger, operations: &[Operation]) -> Vec<Notice> {
         let more = [
             open_commit(run),
             timed_out(run),
@@ -115,7 +111,8 @@ impl Notice {
             limits::instant_recovery(run),
             limits::slow_coordinator(run),
         ];
-        operations(run, ledger).into_iter().chain(more.into_iter().flatten()).collect()
+        let operations = operations.iter().filter_map(|it| Notice::of_operation(run, *it));
+        operations.chain(more.into_iter().flatten()).collect()
     }
 
     pub(crate) fn is_harm(&self) -> bool {
@@ -207,61 +204,18 @@ impl Notice {
         }
     }
 
-    /// An unfinished operation as a harm: since its last step, in a partition that holds it up.
-    pub(crate) fn part(&self, run: &Run) -> Part {
-        if let Notice::Throttled { held, .. } = self {
-            return Part {
-                when: (held.since, run.now()),
-                ..Part::state(0, Some(held.partition), 1)
-            };
-        }
-        let is_restart = *self == Notice::Restart;
-        let step = run.history().actions.iter().rfind(|(_, index, _)| {
-            match run.schedule().actions[*index as usize].action {
-                Action::Restart { .. } => is_restart,
-                Action::Reassign { .. } => !is_restart,
-                _ => false,
+    fn of_operation(run: &Run, operation: Operation) -> Option<Notice> {
+        let name = |id| Some(Names::new(run.schedule()).partition(run.history().partition(id)?));
+        Some(match operation {
+            Operation::Restart => Notice::Restart,
+            Operation::Reassignment { partition, others } => {
+                Notice::Reassignment { partition: name(partition)?, others }
             }
-        });
-        let mut states =
-            run.history().partitions.iter().filter_map(|own| Some(&own.changes.last()?.2));
-        let first = states.clone().next();
-        let open = states.find(|change| match &change.registration {
-            state if is_restart => state.isr.len() < state.replicas.len(),
-            state => state.is_reassigning(),
-        });
-        let when = (step.map_or(Time::ZERO, |(time, ..)| *time), run.now());
-        Part { when, ..Part::state(0, open.or(first).map(|change| change.partition), 1) }
+            Operation::Throttled(held) => {
+                Notice::Throttled { partition: name(held.partition)?, held }
+            }
+        })
     }
-}
-
-/// The operations that are still under way, if the run has reached its end.
-pub(crate) fn operations(run: &Run, ledger: &Ledger) -> Vec<Notice> {
-    if run.now() < run.schedule().end {
-        return Vec::new();
-    }
-    let rolling = Rolling::of(run, ledger);
-    let is_restarting =
-        !rolling.waiting.is_empty() || rolling.restarts.iter().any(|it| it.back.is_none());
-    let mut moving = run.history().partitions.iter().filter(|own| {
-        own.changes.last().is_some_and(|(.., change)| change.registration.is_reassigning())
-    });
-    let reassignment = moving.next().map(|first| Notice::Reassignment {
-        partition: Names::new(run.schedule()).partition(first),
-        others: moving.count(),
-    });
-    let held =
-        Throttled::all(run).into_iter().max_by_key(|it| (it.is_added, it.falls_behind, it.behind));
-    let is_said = held.is_some_and(|it| it.is_added)
-        && matches!(reassignment, Some(Notice::Reassignment { others: 0, .. }));
-    let throttled = held.and_then(|held| {
-        let partition =
-            Names::new(run.schedule()).partition(run.history().partition(held.partition)?);
-        Some(Notice::Throttled { partition, held })
-    });
-    let all =
-        [is_restarting.then_some(Notice::Restart), throttled, reassignment.filter(|_| !is_said)];
-    all.into_iter().flatten().collect()
 }
 
 fn full_disks(run: &Run) -> Option<Notice> {

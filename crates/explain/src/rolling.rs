@@ -3,7 +3,7 @@
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
 
 use highwater_sim::ledger::{Ledger, merged, total};
-use highwater_sim::{Action, History, Process, Role, Run};
+use highwater_sim::{Action, History, Run};
 
 /// What the rolling restarts of a run came to.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -44,7 +44,8 @@ impl Rolling {
         }
         order::sort_by_key(&mut restarts, |restart| restart.time);
         for restart in &mut restarts {
-            let back = restart.brokers.iter().map(|broker| back_at(history, *broker, restart.time));
+            let back =
+                restart.brokers.iter().map(|broker| history.back_in_sync(*broker, restart.time));
             restart.back = back.collect::<Option<Vec<_>>>().and_then(|all| all.into_iter().max());
         }
         for i in 0..restarts.len() {
@@ -95,26 +96,4 @@ fn add(restarts: &mut Vec<Restart>, broker: NodeId, time: Time) {
             time_stalled: Micros::ZERO,
         }),
     }
-}
-
-/// When the process of a broker was first in this state, at `time` or after it.
-pub(crate) fn became(history: &History, node: NodeId, state: Process, time: Time) -> Option<Time> {
-    let states = &history.broker(node)?.states;
-    states.iter().find(|(at, now, _)| *at >= time && *now == state).map(|(at, ..)| *at)
-}
-
-/// When a broker that was restarted ran again and was in sync in all of its partitions.
-fn back_at(history: &History, broker: NodeId, restart: Time) -> Option<Time> {
-    let started = became(history, broker, Process::Starting, restart)?;
-    let mut back = became(history, broker, Process::Running, started)?;
-    for partition in &history.partitions {
-        let Some(replica) = partition.replica(broker) else { continue };
-        let is_back = |role: Role| role != Role::OutOfSync;
-        // The last state before the process ran again still counts.
-        let ahead = replica.states.partition_point(|(at, _)| *at <= back);
-        let from = ahead.saturating_sub(1);
-        let found = replica.states[from..].iter().find(|(_, state)| is_back(state.role))?;
-        back = back.max(found.0);
-    }
-    Some(back)
 }

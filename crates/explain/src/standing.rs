@@ -1,16 +1,12 @@
 //! How each consumer group stands, apart from the records that the ledger counts: whether it could
-//! read and commit at all, and how far it has come. Verdict, reasons, advice and JSON all read
-//! this.
+//! read and commit at all, and how far it has come. These are the released copies of what the
+//! ledger's `GroupHealth` has.
 
-use crate::assessment::SLOW;
-use highwater_protocol::config::CommitMode;
-use highwater_protocol::config::ConsumerConfig;
-use highwater_protocol::group::GroupId;
-use highwater_protocol::message::IsolationLevel;
-use highwater_protocol::{ErrorCode, Event, FactId, Micros, Offset, PartitionId, Time};
-use highwater_sim::history::{GroupHistory, GroupPartition, Interval};
-use highwater_sim::ledger::{DELAY, GroupLedger, Ledger, clipped, total};
-use highwater_sim::{Run, TraceEvent};
+use highwater_protocol::{ErrorCode, FactId, Micros, Offset, PartitionId, Time};
+use highwater_sim::Run;
+use highwater_sim::history::{GroupPartition, Interval};
+use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::harms::{self, GroupHealth};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Standing {
@@ -52,17 +48,34 @@ pub struct Rewind {
 impl Standing {
     /// By group id.
     pub fn of(run: &Run, ledger: &Ledger) -> Vec<Standing> {
-        let each = run.schedule().groups().zip(&run.history().groups).zip(&ledger.groups);
-        each.map(|(((group, _), history), ledger)| Look { run, group, history, ledger }.standing())
-            .collect()
+        let failure = |harms::Failure { time, consumer, partition, error }| Failure {
+            time,
+            consumer,
+            partition,
+            error,
+        };
+        let rewind = |harms::Rewind { time, fact, partition, from, to }| Rewind {
+            time,
+            fact,
+            partition,
+            from,
+            to,
+        };
+        let standing = |health: GroupHealth| Standing {
+            never_read: health.never_read,
+            failures: health.failures.into_iter().map(failure).collect(),
+            rewinds: health.rewinds.into_iter().map(rewind).collect(),
+            stuck: health.stuck,
+            behind: health.behind,
+            beyond: health.beyond,
+            lag: health.lag,
+        };
+        GroupHealth::of(run, ledger).into_iter().map(standing).collect()
     }
 
     /// How long committed offsets stood still, in the partition where that was longest.
     pub fn time_stuck(&self) -> Micros {
-        let sum = |own: &[(PartitionId, Interval)]| {
-            total(&own.iter().map(|(_, when)| *when).collect::<Vec<Interval>>())
-        };
-        self.stuck.chunk_by(|a, b| a.0 == b.0).map(sum).max().unwrap_or_default()
+        GroupHealth { stuck: self.stuck.clone(), ..GroupHealth::default() }.time_stuck()
     }
 }
 
@@ -73,231 +86,5 @@ pub fn holds_offsets(run: &Run, partition: PartitionId) -> bool {
 
 /// The member that has a partition at a time, by its index in the schedule.
 pub fn owner_at(partition: &GroupPartition, time: Time) -> Option<u16> {
-    partition.owners.iter().rfind(|(since, _)| *since <= time)?.1
-}
-
-/// Whether a partition stayed with its member for all of an interval.
-fn has_kept(partition: &GroupPartition, (from, to): Interval) -> bool {
-    partition.owners.iter().all(|(time, _)| *time <= from || to < *time)
-}
-
-struct Look<'a> {
-    run: &'a Run,
-    group: GroupId,
-    history: &'a GroupHistory,
-    ledger: &'a GroupLedger,
-}
-
-impl Look<'_> {
-    fn standing(&self) -> Standing {
-        let (events, partitions) = (self.events(), &self.history.partitions);
-        let failure = |&(time, consumer, event): &(Time, u16, Event)| match event {
-            Event::ConsumerFailed { partition, error } => {
-                Some(Failure { time, consumer, partition, error })
-            }
-            _ => None,
-        };
-        let failures: Vec<Failure> = events.iter().filter_map(failure).collect();
-        let has_read = !failures.is_empty() || partitions.iter().any(|it| !it.position.is_empty());
-        let lost = events.iter().find(|(.., event)| matches!(event, Event::CoordinatorLost { .. }));
-        let hindrances = self.hindrances(&events);
-        let lags = partitions.iter().filter_map(|own| own.lag(self.run.history(), self.run.now()));
-        Standing {
-            never_read: lost.map(|(time, ..)| *time).filter(|_| !has_read),
-            failures,
-            rewinds: self.rewinds(),
-            stuck: partitions.iter().flat_map(|own| self.stuck(own, &hindrances)).collect(),
-            behind: partitions.iter().filter_map(|own| self.behind(own)).collect(),
-            beyond: partitions.iter().filter_map(|own| self.beyond(own)).collect(),
-            lag: lags.reduce(|sum, lag| sum + lag),
-        }
-    }
-
-    /// What the members have reported, each with the member's index.
-    fn events(&self) -> Vec<(Time, u16, Event)> {
-        let members = self.run.schedule().members(self.group);
-        let nodes: Vec<_> =
-            members.map(|(index, _)| (self.run.consumer_node(index.into()), index)).collect();
-        let facts = self.run.trace().facts.iter().filter_map(|(_, fact)| {
-            let TraceEvent::Node(event) = fact.event else { return None };
-            let (_, index) = nodes.iter().find(|(node, _)| *node == fact.node)?;
-            Some((fact.time, *index, event))
-        });
-        facts.collect()
-    }
-
-    fn commit_mode(&self, consumer: u16) -> CommitMode {
-        self.run.schedule().consumers[usize::from(consumer)].config.commit
-    }
-
-    /// When a member's commit failed, and when one that commits by itself had no coordinator.
-    fn hindrances(&self, events: &[(Time, u16, Event)]) -> Vec<(u16, Interval)> {
-        let mut found: Vec<(u16, Interval)> = Vec::new();
-        for &(time, member, event) in events {
-            match event {
-                Event::CommitFailed { .. } => found.push((member, (time, time))),
-                Event::CoordinatorLost { .. } if self.commit_mode(member) != CommitMode::Never => {
-                    found.push((member, (time, Time::NEVER)));
-                }
-                Event::CoordinatorReached { .. } => {
-                    let is_open =
-                        |it: &&mut (u16, Interval)| (it.0, it.1.1) == (member, Time::NEVER);
-                    found.iter_mut().filter(is_open).for_each(|(_, when)| when.1 = time);
-                }
-                _ => {}
-            }
-        }
-        found
-    }
-
-    fn rewinds(&self) -> Vec<Rewind> {
-        let Some(partition) = self.history.offsets_partition else { return Vec::new() };
-        let loaded = TraceEvent::Node(Event::CoordinatorLoaded { partition });
-        let mut found = Vec::new();
-        for (id, fact) in self.run.trace().facts.iter().filter(|(_, it)| it.event == loaded) {
-            let time = fact.time;
-            found.extend(self.history.partitions.iter().filter_map(|own| {
-                // A deleted topic takes its committed offsets with it.
-                self.run.history().partition(own.partition)?.change_at(time)?;
-                let from = own.committed_at(Time(time.0.checked_sub(1)?))?;
-                let (partition, to) = (own.partition, own.committed_at(time));
-                (to < Some(from)).then_some(Rewind { time, fact: *id, partition, from, to })
-            }));
-        }
-        found
-    }
-
-    fn stuck(
-        &self,
-        own: &GroupPartition,
-        hindrances: &[(u16, Interval)],
-    ) -> Vec<(PartitionId, Interval)> {
-        let Some((first, start)) = own.position.first_point() else { return Vec::new() };
-        let outages = self.ledger.outages.partitions.iter().find(|it| it.0 == own.partition);
-        let outages = outages.map_or(&[][..], |(_, own)| own);
-        // Such a member has nothing to commit while only a marker is behind its last record.
-        let stops_at_markers = self.run.history().last_stable(own.partition).is_some()
-            && self.run.schedule().members(self.group).any(|it| !it.1.config.commits_past_markers);
-        let usual = |config: &ConsumerConfig| match config.commit {
-            CommitMode::Automatic => config.auto_commit_interval_ms,
-            _ => Micros::ZERO,
-        };
-        let least =
-            self.run.schedule().members(self.group).map(|(_, spec)| usual(&spec.config)).min();
-        let within = |(since, committed): (Time, Offset), until: Time| {
-            let committed = if committed < 0 { start } else { committed };
-            let committed = committed + Offset::from(stops_at_markers);
-            let ahead = own.position.reached(committed + 1, since)?;
-            let failed = hindrances.iter().find_map(|(member, (lost, back))| {
-                let from = ahead.max(*lost);
-                let counts = from <= *back && from < until && owner_at(own, from) == Some(*member);
-                counts.then_some((*member, from))
-            });
-            let first_failure = failed.map_or(until, |(_, from)| from);
-            let (member, from) = self.overdue(own, since, (ahead, first_failure)).or(failed)?;
-            let handover = own.owners.iter().map(|(time, _)| *time).find(|time| *time > from);
-            let when = (from, handover.map_or(until, |time| time.min(until)));
-            let config = &self.run.schedule().consumers[usize::from(member)].config;
-            // Only the script's next `commit` could show whether commits still fail.
-            if config.commit == CommitMode::Never && when.1 == self.run.now() {
-                return None;
-            }
-            let idle = total(&clipped(outages, when).collect::<Vec<Interval>>());
-            (when.1.since(from) > DELAY + usual(config).max(idle)).then_some((own.partition, when))
-        };
-        let starts = [(first, -1)].into_iter().chain(own.committed.iter());
-        let ends = own.committed.iter().map(|(time, _)| time).chain([self.run.now()]);
-        let long = starts
-            .zip(ends)
-            .filter(|((since, _), until)| until.since(*since) > DELAY + least.unwrap_or_default());
-        let deleted = self.run.history().partition(own.partition).and_then(|it| it.deleted_at());
-        let end = deleted.unwrap_or(Time::NEVER);
-        long.filter_map(|(start, until)| within(start, until.min(end))).collect()
-    }
-
-    /// A commit that hangs reports nothing. So this is the member that read on after it must have
-    /// sent an automatic one, and when that was due. It had offsets to commit from `ahead` on.
-    fn overdue(
-        &self,
-        own: &GroupPartition,
-        last_commit: Time,
-        (ahead, until): Interval,
-    ) -> Option<(u16, Time)> {
-        let member = owner_at(own, ahead)?;
-        let config = &self.run.schedule().consumers[usize::from(member)].config;
-        if config.commit != CommitMode::Automatic {
-            return None;
-        }
-        let interval = config.auto_commit_interval_ms;
-        // When the member next finishes a record, in any partition that it has had since `ahead`.
-        let next = |after: &dyn Fn(&GroupPartition) -> Option<Time>| {
-            let all = self.history.partitions.iter();
-            let each = all.filter(|it| owner_at(it, ahead) == Some(member)).filter_map(|it| {
-                let from = after(it)?;
-                let read = it.position.reached(it.position.at(from)? + 1, from)?;
-                has_kept(it, (ahead, read)).then_some(read)
-            });
-            each.min()
-        };
-        // A commit waits for the next poll. One in the background takes what that poll has stored.
-        let due = ahead.max(last_commit + interval);
-        let (due, sent) = match config.commits_in_background {
-            true => {
-                let stored = self.end_of_poll(own, config, ahead)?;
-                (due, next(&|_| Some(stored + interval))?)
-            }
-            false => (
-                self.end_of_poll(own, config, due)?,
-                next(&|it| self.end_of_poll(it, config, ahead + interval))?,
-            ),
-        };
-        let reads_on = next(&|_| Some(sent + DELAY * 2))?;
-        (has_kept(own, (ahead, reads_on)) && reads_on < until).then_some((member, due))
-    }
-
-    /// When a member is done with all records of a partition that it can have in hand at `time`.
-    fn end_of_poll(
-        &self,
-        own: &GroupPartition,
-        config: &ConsumerConfig,
-        time: Time,
-    ) -> Option<Time> {
-        if config.process_time == Micros::ZERO {
-            return Some(time);
-        }
-        let history = self.run.history();
-        let committed = history.partition(own.partition)?.high_watermark.at(time)?;
-        // Markers and aborted records don't count against `max.poll.records`.
-        let full = match history.last_stable(own.partition) {
-            Some(_) => committed,
-            None => own.position.at(time)? + Offset::from(config.max_poll_records),
-        };
-        own.position.reached(committed.min(full), time)
-    }
-
-    fn behind(&self, own: &GroupPartition) -> Option<(PartitionId, u64)> {
-        let (now, position) = (self.run.now(), own.position.last()?);
-        let member = &self.run.schedule().consumers[usize::from(owner_at(own, now)?)];
-        let history = self.run.history();
-        history.partition(own.partition)?.change_at(now)?;
-        let waits = member.config.isolation_level == IsolationLevel::ReadCommitted;
-        let stable = history.last_stable(own.partition).filter(|_| waits);
-        let committed = stable.unwrap_or(&history.partition(own.partition)?.high_watermark);
-        let long_ago = Time(now.0.checked_sub((SLOW + member.config.process_time).0)?);
-        let is_late = committed.at(long_ago)? > position && !self.ledger.outages.lasts_until(now);
-        let records = u64::try_from(committed.last()? - position).ok()?;
-        (is_late && records > 0).then_some((own.partition, records))
-    }
-
-    fn beyond(&self, own: &GroupPartition) -> Option<(PartitionId, Offset, Offset)> {
-        let partition = self.run.history().partition(own.partition)?;
-        let registration = &partition.changes.last()?.2.registration;
-        let end_of =
-            |broker| partition.replica(broker)?.log_end_offset.last().filter(|end| *end >= 0);
-        // A leader that has lost the end of its log is about to be replaced from the ISR.
-        let in_sync = registration.isr.iter().filter_map(|broker| end_of(*broker));
-        let end = in_sync.fold(end_of(registration.leader?)?, Offset::max);
-        let committed = own.committed_at(self.run.now())?;
-        (committed > end).then_some((own.partition, committed, end))
-    }
+    harms::owner_at(partition, time)
 }

@@ -33,21 +33,21 @@ impl Synopsis {
         partition: PartitionId,
         lang: Lang,
     ) -> Synopsis {
-        let headline = assessment.headline();
-        let others = Part::ALL.into_iter().filter(|part| *part != Part::of(headline));
-        let others = others.filter_map(|part| assessment.about(part).next());
-        let others = others.filter(|statement| statement.tone().is_harmful());
+        let first = Part::of_conclusion(assessment.first());
+        let others = Part::ALL.into_iter().filter(|part| *part != first);
+        let others = others.filter_map(|part| assessment.conclusions_on(part).next());
+        let others = others.filter(|conclusion| conclusion.tone().is_harmful());
         let mut verdict = vec![(assessment.first_line(lang), assessment.tone())];
         if assessment.tone().is_harmful() {
             let sentences = Sentences::new(why.run(), lang);
-            verdict.push((StoryWriter::new(why, &sentences, assessment).reason(), Tone::Neutral));
+            verdict.push((StoryWriter::new(why, &sentences).line_two(), Tone::Neutral));
         }
-        verdict.extend(others.map(|own| (assessment.sentence(own, lang), own.tone())));
+        verdict.extend(others.map(|conclusion| (conclusion.sentence(lang), conclusion.tone())));
 
         let (mut settings, written) = (basics(why.run(), partition), written(text, plan));
         let basic = settings.len();
         let reason =
-            why.about(headline).map(|subject| why.explain_from_history(subject).settings());
+            why.first_subject().map(|subject| why.explain_from_history(subject).settings());
         let blamed = reason.into_iter().flatten().filter(|setting| setting.is_kafkas());
         let blamed = blamed.map(|setting| {
             let own = written.iter().find(|own| key(own) == setting.key).cloned();

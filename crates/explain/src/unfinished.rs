@@ -2,14 +2,16 @@
 
 mod repairs;
 
+pub(crate) use repairs::not_undone;
+
 use crate::assessment::affects_cluster;
-use crate::headline::{Totals, failover};
-use crate::standing::Standing;
+use crate::headline::failover;
 use highwater_protocol::group::{GroupId, GroupProtocol};
 use highwater_protocol::message::ElectionType;
 use highwater_protocol::{Event, Micros, Time};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{Names, edit};
+use highwater_sim::ledger::harms::{GroupHealth, Harms, Kind};
 use highwater_sim::ledger::{DELAY, Ledger, TransactionFate};
 use highwater_sim::{Action, Run, Schedule};
 use repairs::{client_repairs, lifted_throttles, lower_minimums, new_disks, speed_ups};
@@ -51,11 +53,11 @@ fn is_losing(ledger: &Ledger, now: Time) -> bool {
 }
 
 /// The groups that make no progress at the end, unless no repair or patience would change that.
-fn waiting_groups(run: &Run, ledger: &Ledger, standings: &[Standing]) -> Vec<GroupId> {
-    let each = (0..).map(GroupId).zip(ledger.groups.iter().zip(standings));
-    let waiting = each.filter(|(_, (own, standing))| {
-        let is_stuck = standing.stuck.iter().any(|(_, (_, until))| *until == run.now());
-        let can_recover = standing.failures.is_empty() && run.schedule().offsets_topic().is_some();
+fn waiting_groups(run: &Run, ledger: &Ledger, health: &[GroupHealth]) -> Vec<GroupId> {
+    let each = (0..).map(GroupId).zip(ledger.groups.iter().zip(health));
+    let waiting = each.filter(|(_, (own, health))| {
+        let is_stuck = health.stuck.iter().any(|(_, (_, until))| *until == run.now());
+        let can_recover = health.failures.is_empty() && run.schedule().offsets_topic().is_some();
         can_recover && (is_stuck || own.outages.lasts_until(run.now()))
     });
     waiting.map(|(group, _)| group).collect()
@@ -124,19 +126,15 @@ fn election_period(schedule: &Schedule) -> Micros {
 
 impl Unfinished {
     /// `None` if the cluster has dealt with every failure, or the run has not reached its end.
-    pub(crate) fn of(
-        run: &Run,
-        totals: &Totals,
-        ledger: &Ledger,
-        standings: &[Standing],
-    ) -> Option<Unfinished> {
+    pub(crate) fn of(run: &Run, ledger: &Ledger, harms: &Harms) -> Option<Unfinished> {
         let (schedule, at) = (run.schedule(), run.now());
         let writes = ledger.producers.iter().map(|own| &own.outages);
         let mut outages = writes.chain(ledger.consumers.iter().map(|own| &own.outages));
-        let groups = waiting_groups(run, ledger, standings);
+        let groups = waiting_groups(run, ledger, &harms.groups);
         let (mut repairs, last) = (run.repairs(), run.future().last());
         repairs.extend(client_repairs(run, ledger, &groups));
-        let needs_repair = totals.at_risk > 0
+        let is_at_risk = harms.get(Kind::AtRisk).is_some();
+        let needs_repair = is_at_risk
             || run.has_failing_partition()
             || lacks_majority(schedule, &repairs)
             || repairs.contains(&Action::HealAll) && is_losing(ledger, at);
@@ -182,7 +180,7 @@ impl Unfinished {
         let until = next + recovery;
         let until = Time(until.0.div_ceil(ROUND.0).saturating_mul(ROUND.0));
         let repairs = [new_disks(run, &repairs), repairs].concat();
-        Some(Unfinished { repairs, is_stuck, can_lose: totals.at_risk > 0, at, until })
+        Some(Unfinished { repairs, is_stuck, can_lose: is_at_risk, at, until })
     }
 
     /// The lines that a script needs to run on: the repairs if it is stuck, then the new length.

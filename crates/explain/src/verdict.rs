@@ -1,9 +1,9 @@
 //! The verdict on a run, for every place that shows one: what happened to data, writes and reads,
 //! why, what is left open, and why expectations failed.
 
-use crate::assessment::{Assessment, Part};
+use crate::assessment::{Assessment, Conclusion, Part};
 use crate::causes::{Causes, Inquiry, Kind};
-use crate::headline::{Headline, Totals};
+use crate::headline::Headline;
 use crate::message::story::{Story, StoryWriter};
 use crate::message::{Sentences, headline};
 use crate::why::{self, Explanation, What, Why};
@@ -36,12 +36,21 @@ pub struct Verdict<'a> {
 impl<'a> Verdict<'a> {
     /// Its causes come from trials, in which like actions at one instant count as one fault.
     pub fn new(run: &'a Run, lang: Lang) -> Verdict<'a> {
-        let (outcome, ledger) = (run.outcome(), run.ledger());
-        let assessment = Assessment::new(run, &Totals::of(&outcome), &ledger);
-        let (headline, why) = (assessment.headline().clone(), Why::with(run, &ledger));
-        let (sentences, causes) = (Sentences::new(run, lang), OnceCell::new());
-        let (plan, story) = (None, OnceCell::new());
-        Verdict { headline, assessment, run, ledger, outcome, why, sentences, plan, causes, story }
+        let ledger = run.ledger();
+        let why = Why::with(run, &ledger);
+        let assessment = Assessment::clone(why.assessment());
+        Verdict {
+            headline: assessment.headline().clone(),
+            assessment,
+            run,
+            ledger,
+            outcome: run.outcome(),
+            why,
+            sentences: Sentences::new(run, lang),
+            plan: None,
+            causes: OnceCell::new(),
+            story: OnceCell::new(),
+        }
     }
 
     /// The same for a run of `plan`: each line of its script is a fault.
@@ -79,12 +88,12 @@ impl<'a> Verdict<'a> {
 
     #[doc(hidden)]
     pub fn writer(&self) -> StoryWriter<'_> {
-        StoryWriter::new(self.why(), &self.sentences, &self.assessment)
+        StoryWriter::new(self.why(), &self.sentences)
     }
 
     #[doc(hidden)]
     pub fn story(&self) -> &Story {
-        self.story.get_or_init(|| self.writer().story(&self.ledger))
+        self.story.get_or_init(|| self.writer().story())
     }
 
     /// What a reader must know besides the story.
@@ -100,10 +109,11 @@ impl<'a> Verdict<'a> {
     /// from passing for a good one, and says that the run ends too early only if no step shows it.
     #[doc(hidden)]
     pub fn ending(&self) -> Vec<String> {
-        let (story, names) = (self.story(), self.sentences.names());
+        let story = self.story();
+        let names = self.sentences.names();
         let is_shown = story.steps.iter().any(|own| own.is_wait && own.when.1 == self.run.now());
         let open = self.assessment.unfinished.iter().map(|it| headline::unfinished(it, names));
-        let open = open.filter(|_| is_shown);
+        let open = open.filter(|_| is_shown && self.assessment.last_state.is_well());
         let idle = self.assessment.notices.iter().filter(|it| !it.is_harm() && !it.is_limit());
         let idle = idle.map(|notice| headline::notice(notice, self.sentences.lang()));
         let unsaid = Vec::from_iter(open.chain(idle).filter(|_| story.kind.is_some()));
@@ -115,17 +125,22 @@ impl<'a> Verdict<'a> {
     /// The worst that happened and its reason, each further harm with its own, the rest about data,
     /// writes and reads, and the remarks. One or two sentences each.
     pub fn lines(&self) -> Vec<String> {
-        let (lang, assessment, story) = (self.sentences.lang(), &self.assessment, self.story());
+        let lang = self.sentences.lang();
+        let assessment = &self.assessment;
+        let story = self.story();
         let mut lines = self.in_short();
         lines.extend(story.notes.iter().cloned());
         lines.extend(story.further.iter().map(|own| own.line()));
-        let others = assessment.statements()[1..].iter().filter(|own| own.kind().is_none());
-        lines.extend(others.map(|statement| headline::sentence(statement, lang)));
+        let others = assessment.conclusions[1..]
+            .iter()
+            .filter(|it| matches!(it, Conclusion::NotGuaranteed(_)));
+        lines.extend(others.map(|conclusion| conclusion.sentence(lang)));
         // The first sentence always says what became of the data.
         let is_said = story.headline == highwater_words::reason(lang).never_stopped;
         let well = [Part::Writes, Part::Reads].into_iter().skip(usize::from(is_said));
         lines.extend(
-            well.filter(|it| assessment.about(*it).next().is_none()).map(|it| self.part(it)),
+            well.filter(|it| assessment.conclusions_on(*it).next().is_none())
+                .map(|it| self.part(it)),
         );
         for remark in self.remarks() {
             let place = if remark.kind == RemarkKind::WeakerTopic { 2 } else { lines.len() };
@@ -161,9 +176,9 @@ impl<'a> Verdict<'a> {
     /// Internal: the same for the worst of some kinds of harm.
     #[doc(hidden)]
     pub fn harm_in_short(&self, kinds: &[Kind]) -> Option<Vec<String>> {
-        let mut all = self.assessment.statements().iter();
+        let mut all = self.assessment.conclusions.iter();
         let statement = all.find(|own| own.kind().is_some_and(|kind| kinds.contains(&kind)))?;
-        let first = headline::sentence(statement, self.sentences.lang());
+        let first = statement.sentence(self.sentences.lang());
         Some([first].into_iter().chain(self.writer().reason_for(statement.kind()?)).collect())
     }
 
@@ -174,7 +189,7 @@ impl<'a> Verdict<'a> {
 
     /// The harm that the headline is about, if there is any.
     pub fn worst(&self) -> Option<&why::Subject> {
-        self.why.about(&self.headline)
+        self.why.first_subject()
     }
 
     /// Why an expectation failed, by the fact that decided it: what happened, then why, in one
@@ -211,8 +226,9 @@ impl<'a> Verdict<'a> {
         };
         let subject = of_records.or_else(of_group).or_else(|| self.why().of_fact(fact?));
         let subject = subject.filter(|subject| self.worst() != Some(*subject));
-        let explained = subject.map(|subject| self.why().tell(subject));
-        explained.map_or_else(Vec::new, |explained| self.sentences.explanation(&explained))
+        let group =
+            subject.map(|it| why::Group { explanation: self.why().tell(it), values: Vec::new() });
+        group.map_or_else(Vec::new, |group| self.sentences.diagnosed(self.why(), &group))
     }
 }
 
@@ -239,7 +255,7 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
     let event = |kind, is_it: fn(&What) -> bool| {
         let all = why.subjects().iter().rev().filter(|subject| is_it(&subject.what));
         let subject = all.max_by_key(|subject| subject.length())?;
-        let is_headline = why.about(assessment.headline()) == Some(subject);
+        let is_headline = why.first_subject() == Some(subject);
         let text = sentences.subject(subject) + sentences.full_stop();
         (!is_headline).then_some(Remark { kind, text })
     };
@@ -259,7 +275,10 @@ pub fn remarks(why: &Why<'_>, assessment: &Assessment, sentences: &Sentences) ->
     let skipped =
         why.skipped_marker().filter(|_| is_all_clear).map(|it| sentences.together(&[&it]));
     let omitted = omitted.map(|text| Remark { kind: RemarkKind::NotSimulated, text });
-    let open = assessment.unfinished.iter().map(|open| headline::unfinished(open, names));
+    let unfinished = assessment.unfinished.as_ref();
+    let last_state = assessment.last_state.line(unfinished, sentences.lang());
+    let last_state = last_state.filter(|_| !assessment.leads_with_last_state());
+    let open = last_state.or_else(|| unfinished.map(|it| headline::unfinished(it, names)));
     let open = open.map(|text| Remark { kind: RemarkKind::Unfinished, text });
     let notices =
         assessment.notices.iter().skip(usize::from(assessment.leading_notice().is_some()));

@@ -73,7 +73,7 @@ fn changes(action: &Action, id: u16) -> bool {
 fn topics<'a>(run: &'a Run, assessment: &Assessment) -> Vec<Topic<'a>> {
     let (schedule, history) = (run.schedule(), run.history());
     let losses =
-        assessment.harms.iter().filter(|(_, harm)| matches!(harm.kind, Kind::Lost | Kind::AtRisk));
+        assessment.harms.iter().filter(|harm| matches!(harm.kind, Kind::Lost | Kind::AtRisk));
     let topic = |(id, spec): (u16, _)| {
         let own = history
             .partitions
@@ -83,7 +83,7 @@ fn topics<'a>(run: &'a Run, assessment: &Assessment) -> Vec<Topic<'a>> {
             own.clone().filter_map(|own| Some(&own.changes.first()?.2.registration.replicas));
         let rack = |id: &_| schedule.broker(*id)?.config.broker_rack;
         let mut lost = (0, 0);
-        for part in losses.clone().flat_map(|(_, harm)| &harm.parts) {
+        for part in losses.clone().flat_map(|harm| &harm.parts) {
             let producer = &schedule.producers[usize::from(part.of)];
             let amount = if producer.topic == id { part.amount } else { 0 };
             lost.0 += amount;
@@ -156,7 +156,7 @@ pub(crate) fn sentence(run: &Run, assessment: &Assessment, names: &Names) -> Opt
         said.into_iter().flatten().reduce(|all, next| join(&all, &next))
     };
     // Below the harm to a client, a topic without clients would read like its cause.
-    let is_of_client = assessment.headline().kind().is_some_and(|kind| kind != Kind::Leaderless);
+    let is_of_client = assessment.first().kind().is_some_and(|kind| kind != Kind::Leaderless);
     let each = worst.iter().filter(|own| own.has_clients || !is_of_client).filter_map(|own| {
         [Unclean, Replicas, LowMinimum, HighMinimum, Racks]
             .into_iter()
@@ -182,7 +182,7 @@ fn harm(own: &Topic, assessment: &Assessment, names: &Names) -> String {
         return t.weaker_lost.to_owned();
     }
     let stalled = t.weaker_stalled(&rough_duration(own.stuck));
-    match assessment.headline().kind() {
+    match assessment.first().kind() {
         Some(Kind::Lost | Kind::AtRisk) => join(&stalled, t.weaker_elsewhere),
         _ => stalled,
     }

@@ -25,21 +25,16 @@ mod late;
 mod lives;
 mod look;
 mod loss;
-mod normal;
-mod obstacles;
 mod phases;
 mod reference;
 mod released;
 mod risk;
-mod roots;
 mod rules;
 mod setting;
 mod sizes;
 mod subject;
-mod table;
 mod transactions;
 mod truncation;
-mod turns;
 mod worst;
 
 pub use explanation::{Because, Eligibility, Explanation, JoinRule, Reason, Unclean};
@@ -55,22 +50,20 @@ pub use transactions::InTransaction;
 pub(crate) use config_changes::ConfigChanges;
 pub(crate) use explanation::each_once;
 pub(crate) use fault::Faults;
-pub(crate) use normal::default_of;
-pub(crate) use turns::{Turn, TurnKind};
+pub(crate) use look::Change;
+pub(crate) use loss::both;
 #[doc(hidden)]
 pub use {
     bugs::Bug,
     lives::{Stage, StageKind},
-    obstacles::{Hold, Obstacle},
     phases::ToldPhase,
-    roots::{Diagnosis, Evidence, Root},
-    table::Row,
 };
 
+use crate::Assessment;
 use crate::causes::Causes;
-use crate::standing::Standing;
+use crate::diagnosis::Diagnosis;
 use highwater_protocol::{ErrorCode, FactId, Micros, PartitionId, Time};
-use highwater_sim::ledger::harms::{Harm, Rank};
+use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Availability, Ledger, RecordRun};
 use highwater_sim::waits::{Outage, Phase};
 use highwater_sim::{Fact, Run};
@@ -113,10 +106,11 @@ pub struct Reading {
     phases: Mutex<BTreeMap<Outage, Vec<Phase>>>,
     /// The records that producers gave up on, each with the index of its producer.
     failed: Vec<(usize, RecordRun)>,
-    /// The worst first.
-    harms: Vec<(Rank, Harm)>,
-    /// Whether a producer's last outage in all of its partitions lasts until the end.
-    writes_have_stopped: bool,
+    /// The same for the records of the first harm.
+    harmed: Vec<(usize, RecordRun)>,
+    assessment: Arc<Assessment>,
+    /// Before the trials, and after them.
+    diagnoses: [OnceLock<Arc<Diagnosis>>; 2],
     fates: fates::Fates,
 
     /// The records whose transaction is broken, each with the index of its producer.
@@ -157,7 +151,13 @@ impl<'a> Why<'a> {
 
     /// The same, of a run whose ledger is there already.
     pub fn with(run: &'a Run, ledger: &Ledger) -> Why<'a> {
-        let standings = Standing::of(run, ledger);
+        let assessment = Arc::new(Assessment::of(run, ledger));
+        let records = |kind: Option<Kind>| {
+            let all = lives::records_of(ledger);
+            let selected =
+                all.filter(|(of, it)| kind.is_some_and(|kind| kind.selects(run, *of, it)));
+            selected.map(|(producer, records)| (producer, records.clone())).collect()
+        };
         let reading = Reading {
             faults: Arc::new(Faults::of(run)),
             causes: OnceLock::new(),
@@ -168,18 +168,14 @@ impl<'a> Why<'a> {
             roles: look::roles(run),
             availability: ledger.partitions.clone(),
             phases: Mutex::default(),
-            failed: lives::records_of(ledger)
-                .filter(|(_, records)| records.answer.is_failure())
-                .map(|(producer, records)| (producer, records.clone()))
-                .collect(),
-            harms: crate::harms::ranked(run, ledger, &standings),
-            writes_have_stopped: ledger.producers.iter().any(|own| {
-                own.outages.stops().whole.last().is_some_and(|(_, to)| *to == run.now())
-            }),
+            failed: records(Some(Kind::Failed)),
+            harmed: records(assessment.first_kind()),
+            diagnoses: Default::default(),
             fates: fates::Fates::default(),
 
             broken: transactions::broken(ledger),
-            groups: group::accounts(ledger, standings),
+            groups: group::accounts(ledger, &assessment.harms.groups),
+            assessment,
             subjects: Vec::new(),
         };
         let mut why = Why::again(run, Rc::new(reading));
@@ -201,6 +197,19 @@ impl<'a> Why<'a> {
 
     pub fn reading(&self) -> Rc<Reading> {
         Rc::clone(&self.reading)
+    }
+
+    #[doc(hidden)]
+    pub fn assessment(&self) -> &Arc<Assessment> {
+        &self.reading.assessment
+    }
+
+    pub(crate) fn faults(&self) -> &Faults {
+        &self.faults
+    }
+
+    pub(crate) fn known_diagnosis(&self, has_trials: bool) -> &OnceLock<Arc<Diagnosis>> {
+        &self.reading.diagnoses[usize::from(has_trials)]
     }
 
     fn reading_mut(&mut self) -> &mut Reading {

@@ -43,19 +43,12 @@ impl Advised {
     }
 }
 
-/// Examples whose advice is compared although it is wrong, so that a change is noticed.
-const KNOWN_TO_BE_WRONG: [(&str, &str); 1] =
-    [("endless-rolling-restart", "the restart never finishes, and that gets no advice")];
-
 /// The advice on every worked example, word for word; in every language on one of them.
 #[test]
 fn advice_on_presets() {
     let mut output = String::new();
     for preset in presets::all() {
         output += &format!("== {}\n", preset.id);
-        for (_, reason) in KNOWN_TO_BE_WRONG.iter().filter(|(id, _)| *id == preset.id) {
-            output += &format!("KNOWN TO BE WRONG: {reason}\n");
-        }
         output += &advised(preset.script()).output(Lang::En);
     }
     expect_file!["golden/advice.txt"].assert_eq(&output);

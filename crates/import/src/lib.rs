@@ -12,6 +12,18 @@
 //! let script = script(&setup, Failure::Example, highwater_words::Lang::En);
 //! assert!(script.text.contains("cluster min.insync.replicas=2"));
 //! ```
+//!
+//! # Decisions
+//!
+//! - Every imported value has its origin. A drill counts replicas and simulates nothing. It gives
+//!   no answer that rests on a guess.
+//! - Readers refuse or quote, and add no inference. A misread setup is fixed by refusing, with the
+//!   command that renders the files (`survey/render.rs`).
+//! - Readers record which tool deploys each node and topic. A patch is compared with the list in
+//!   `deployment.rs`, by its effect on every setup. A change that isn't listed is a step, and so is
+//!   one that `drill/weakening.rs` finds weaker.
+//! - Files that name more voters or ZooKeeper servers than they run are a part of a cluster
+//!   (`complete/part.rs`). It keeps only the findings that the rest can't undo.
 
 mod allowed;
 mod complete;

@@ -18,6 +18,15 @@
 //! let report = incident.report(highwater_words::Lang::En);
 //! assert_eq!(report.changes[0].change.registration.isr, [1, 3]);
 //! ```
+//!
+//! # Decisions
+//!
+//! - Lines belong to processes, and partitions have lifetimes. The reader quotes, and adds no
+//!   inference.
+//! - An all-clear needs offsets that are seen to continue (`history/continuity.rs`), and nothing is
+//!   inferred across missing lines (`history/holes.rs`).
+//! - The verdict is harms, lives of processes and errors, each with a time. One rule picks the
+//!   first sentence (`report/verdict.rs`). No sentence rests on the lack of an error.
 
 mod fact;
 mod history;

@@ -3,6 +3,21 @@
 //!
 //! A [`Runner`] is one run. It stays on the thread that made it, and a process can have several.
 //! This crate writes no file that stays, and prints only through a [`Printer`].
+//!
+//! # Decisions
+//!
+//! - Sockets and the clock are here, and nowhere else. `driver/program.rs` carries out the actions
+//!   on a program. Requests are held in `gate.rs`, before the journal.
+//! - Whatever is decided during a run becomes a line of its script, so a replay needs neither the
+//!   program nor the test.
+//! - The live page is drawn from a second run that replays the journal, so it needs no wasm and
+//!   works in every build.
+//! - A run moves its journal to a temporary file (`spool.rs`), so it can't go back in time.
+//! - `highwater test` has no runner of its own. It injects faults as script lines, and each step
+//!   waits for the service to progress. A doubt about the evidence voids a finding.
+//! - A pass rests on what the brokers saw, never on a signal that was sent or on a command's name.
+//!   `presence.rs` notices a program that survives its kill. The healthy run ends without the
+//!   program, which shows the results that aren't its own (`service/course/absence.rs`).
 #![doc(hidden)]
 
 mod child;

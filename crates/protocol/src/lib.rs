@@ -5,6 +5,18 @@
 //! clock, no randomness, no threads, no floats and no dependencies; the outbox tells the time.
 //!
 //! Rule ids (`R3.7`) are those of the protocol reference, `docs/protocol`.
+//!
+//! # Decisions
+//!
+//! - A log stores runs of consecutive values, and beside them where its batches begin. With keys,
+//!   one batch consists of several runs.
+//! - A node says what it waits for (`wait.rs`), with the condition that decides.
+//! - Work follows what changes. A broker reads only the active partitions of a fetch session
+//!   (`broker/hosted.rs`), and snapshots share the others.
+//! - No rule asks whether a script or a program is calling. `group/released.rs` converts the
+//!   released calls of groups.
+//! - The controller gives out the ids of new topics and partitions, never twice.
+//! - Topics' settings have one table (`metadata/settings.rs`).
 
 pub mod admin;
 pub mod broker;

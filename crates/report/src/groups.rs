@@ -3,11 +3,11 @@
 use super::verdict::partition;
 use super::words::SkipCauseWord;
 use super::{Names, OutagesReport, OutputReport};
-use highwater_explain::standing::{Standing, owner_at};
 use highwater_protocol::PartitionId;
 use highwater_protocol::group::GroupId;
 use highwater_sim::Run;
 use highwater_sim::history::GroupPartition;
+use highwater_sim::ledger::harms::{GroupHealth, owner_at};
 use highwater_sim::ledger::{GroupLedger, Ledger, Offsets, SkipCause};
 use serde::Serialize;
 
@@ -157,11 +157,12 @@ pub struct MemberFailureReport {
 pub(super) fn groups(
     run: &Run,
     ledger: &Ledger,
+    health: &[GroupHealth],
     names: &Names,
 ) -> Option<Vec<ConsumerGroupReport>> {
     let writer = Writer { run, ledger, names };
-    let each = run.schedule().groups().zip(Standing::of(run, ledger));
-    let all: Vec<_> = each.map(|((group, _), standing)| writer.group(group, &standing)).collect();
+    let each = run.schedule().groups().zip(health);
+    let all: Vec<_> = each.map(|((group, _), health)| writer.group(group, health)).collect();
     (!all.is_empty()).then_some(all)
 }
 
@@ -172,7 +173,7 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    fn group(&self, group: GroupId, standing: &Standing) -> ConsumerGroupReport {
+    fn group(&self, group: GroupId, health: &GroupHealth) -> ConsumerGroupReport {
         let (schedule, index) = (self.run.schedule(), usize::from(group.0));
         let (history, ledger) = (&self.run.history().groups[index], &self.ledger.groups[index]);
         let partitions: Vec<_> = history.partitions.iter().map(|own| self.at_end(own)).collect();
@@ -189,11 +190,11 @@ impl Writer<'_> {
             member: self.member(repeat.start.consumer),
             earlier_member: self.member(repeat.earlier.0),
         });
-        let rewinds = standing.rewinds.iter().map(|it| {
+        let rewinds = health.rewinds.iter().map(|it| {
             let (topic, partition) = self.place(it.partition);
             RewindReport { topic, partition, time_us: it.time.0, from: it.from, to: it.to }
         });
-        let failures = standing.failures.iter().map(|it| {
+        let failures = health.failures.iter().map(|it| {
             let ((topic, partition), member) = (self.place(it.partition), self.member(it.consumer));
             let error = it.error.name().to_owned();
             MemberFailureReport { topic, partition, time_us: it.time.0, member, error }
@@ -208,14 +209,14 @@ impl Writer<'_> {
             skipped: sums.skipped,
             repeated: sums.repeated,
             gone: sums.gone,
-            lag: standing.lag,
+            lag: health.lag,
             rebalances: history.rebalances.len() as u64,
             partitions,
             skips: skips.collect(),
             repeats: repeats.collect(),
             gone_offsets: ledger.gone.iter().map(|offsets| self.offsets(offsets)).collect(),
             outages: OutagesReport::new(self.run, &ledger.outages, self.names),
-            commits_stuck_us: standing.time_stuck().0,
+            commits_stuck_us: health.time_stuck().0,
             rewinds: rewinds.collect(),
             failures: failures.collect(),
             reordered: sums.reordered,

@@ -441,7 +441,7 @@ impl Report {
             actions: changes::actions(run, &plan.action_lines, &names),
             producers: clients::producers(run, outcome, ledger, &names),
             consumers: clients::consumers(run, ledger, &names),
-            groups: groups::groups(run, ledger, &names),
+            groups: groups::groups(run, ledger, &verdict.assessment.harms().groups, &names),
             records: records::records(run, ledger, &names, false),
             availability: records::availability(run, ledger, &names),
             restarts: changes::restarts(run, ledger, &names),

@@ -51,7 +51,7 @@ pub struct ExplanationReport {
     pub kind: ExplanationKind,
     /// What happened.
     pub text: String,
-    /// The main reason, in one sentence.
+    /// The main reason. For a harm it is the one that the story gives.
     pub reason: String,
     /// All reasons, the nearest first: `kind`, `text`, `time_us` and `fact`.
     pub reasons: Vec<ReasonReport>,
@@ -103,15 +103,17 @@ impl WhyReport {
     /// Explains these of a run's subjects.
     pub fn new(run: &Run, why: &Why<'_>, subjects: &[&Subject], lang: Lang) -> WhyReport {
         let sentences = Sentences::new(run, lang);
-        let explained = subjects.iter().map(|subject| why.explain(subject));
+        let report = |subject: &&Subject| {
+            let explanation = why.explain(subject);
+            let reason = sentences.main_reason(why, &explanation);
+            ExplanationReport { reason, ..ExplanationReport::new(&explanation, &sentences) }
+        };
         WhyReport {
             format: FORMAT,
             version: env!("CARGO_PKG_VERSION").to_owned(),
             seed: run.schedule().seed.to_string(),
             language: lang,
-            explanations: explained
-                .map(|explanation| ExplanationReport::new(&explanation, &sentences))
-                .collect(),
+            explanations: subjects.iter().map(report).collect(),
         }
     }
 }

@@ -92,17 +92,21 @@ impl Looks {
             || expectations.iter().find(|expectation| !expect::holds(expectation, run, &outcome));
         let unmet = || unmet().map(|expectation| Harm::Unmet(expectation.text.clone()));
         let of_kinds = |kinds: &[Kind]| kinds.iter().find_map(|kind| grave(*kind, run, &outcome));
-        let (first, rest) = GRAVE.split_at(5);
-        of_kinds(first).or_else(violated).or_else(unmet).or_else(|| of_kinds(rest))
+        of_kinds(&FIRST).or_else(violated).or_else(unmet).or_else(|| of_kinds(&other_grave()))
     }
 }
 
-/// The ledger's grave harms. Records are often skipped because others were lost, so a skip says
-/// more.
-const GRAVE: [Kind; 8] = {
-    use Kind::*;
-    [Skipped, Unwritten, Hanging, Exposed, Lost, Missed, Diverged, AtRisk]
-};
+/// The grave harms that say more than a violated guarantee. Records are often skipped because
+/// others were lost, so a skip goes first.
+const FIRST: [Kind; 5] = [Kind::Skipped, Kind::Unwritten, Kind::Hanging, Kind::Exposed, Kind::Lost];
+
+/// The worst first.
+fn other_grave() -> Vec<Kind> {
+    let others = Kind::ALL.iter().copied().filter(|kind| kind.is_grave() && !FIRST.contains(kind));
+    let mut others: Vec<Kind> = others.collect();
+    highwater_protocol::order::sort_by_key(&mut others, |kind| kind.severity());
+    others
+}
 
 /// Only a history shows what a consumer outside a group has missed.
 fn can_miss(schedule: &Schedule) -> bool {

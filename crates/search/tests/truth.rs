@@ -5,6 +5,7 @@
 //! with these `seed` lines.
 
 mod agreement;
+mod diagnosis;
 mod found;
 mod green;
 mod groups;

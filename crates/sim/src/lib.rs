@@ -1,5 +1,24 @@
 //! The world around the protocol's state machines: time, network, disks, faults, and the record of
 //! what happened. Deterministic: a run is a function of its [`Schedule`].
+//!
+//! # Decisions
+//!
+//! - Each timer has one slot, so none is ever stale. Each purpose has its own random stream.
+//! - A host runs processes, and a process has roles. Power, disks and links belong to a host;
+//!   crashes and pauses belong to a process. Unsent bytes belong to their connection's sending half
+//!   (`world/unsent.rs`).
+//! - An action knows its target, its kind and what undoes it. Other code asks the action. Its names
+//!   are resolved when it happens (`world/topics.rs`).
+//! - The ledger is the one account of records and outages, a program's too. `ledger/harms` finds,
+//!   ranks and measures every harm, and `ledger/harms/kind.rs` is the one table of their kinds.
+//! - `waits` follows the nodes' answers during a replay, so a run pays nothing for them.
+//! - A snapshot is the world alone, for looking back: any instant comes from a short replay from
+//!   one. A checkpoint is a whole run, from which a trial or an edit continues.
+//! - Memory is estimated, so a run that needs too much stops at the same instant on every machine.
+//!   With a real program, the process is measured.
+//! - Long work is written as `async` functions that pause, so that the page stays responsive.
+//! - A real program is a stand-in process, and no producer or consumer of the schedule. An action
+//!   on it is only recorded here, and `highwater-live` carries it out.
 
 pub mod checks;
 mod deprecated;

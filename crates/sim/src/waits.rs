@@ -21,6 +21,7 @@ use highwater_protocol::{Acks, NodeId, PartitionId, Time};
 pub use phases::{Ending, Phase};
 pub use replay::{Outage, Replay};
 
+use crate::ledger::harms::{Kind, Owner};
 use crate::world::World;
 use crate::world::layout::Layout;
 use crate::world::process::NodeProcess;
@@ -37,6 +38,20 @@ pub enum Waiter {
     Partition,
     /// A rolling restart or a reassignment.
     Operation,
+}
+
+impl Waiter {
+    /// Who waited in a harm of the owner with this index; `None` if the harm is no wait.
+    pub fn of(kind: Kind, index: u16) -> Option<Waiter> {
+        kind.is_wait().then_some(match (kind, kind.owner()) {
+            (Kind::CommitsStuck, _) => Waiter::Commits(GroupId(index)),
+            (Kind::Unfinished, _) => Waiter::Operation,
+            (_, Owner::Producer) => Waiter::Producer(index),
+            (_, Owner::Consumer) => Waiter::Consumer(index),
+            (_, Owner::Group) => Waiter::Group(GroupId(index)),
+            (_, Owner::Partition) => Waiter::Partition,
+        })
+    }
 }
 
 /// The chain of a waiter in a partition; empty if nobody can say what is in the way.

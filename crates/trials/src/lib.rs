@@ -4,6 +4,11 @@
 //! [`slices`] carries out any trial with pauses, for causes, advice, odds and shrinking. A
 //! [`Runner`] forks trials from one run and keeps to a budget. [`causes`] chooses the trials that
 //! show which faults a harm needs.
+//!
+//! # Decisions
+//!
+//! - A run stays on one thread. Parallel runs get their threads from `pool.rs`, and each has its
+//!   own checkpoints.
 #![doc(hidden)]
 
 pub mod causes;
@@ -17,4 +22,4 @@ mod trial;
 
 pub use fault::Fault;
 pub use runner::Runner;
-pub use trial::{Observe, Question, Trial};
+pub use trial::{Question, Trial};

@@ -1,7 +1,7 @@
 //! Runs the trials of one run, each once, within a budget.
 
 use crate::slices::advance_to;
-use crate::trial::{Observe, Original, Past, Trial, Tried};
+use crate::trial::{Original, Past, Trial, Tried};
 use crate::{Fault, pool};
 use highwater_sim::ledger::harms::Harm;
 use highwater_sim::pause::at_once;
@@ -34,12 +34,12 @@ pub struct Runner {
 
 impl Runner {
     /// For trials against these harms of a run. `lines` is as in [`Fault::all`].
-    pub fn new(run: &Run, lines: Option<&[u32]>, harms: &[Harm], observe: Observe) -> Runner {
+    pub fn new(run: &Run, lines: Option<&[u32]>, harms: &[Harm]) -> Runner {
         let faults = Fault::all(run.schedule(), lines, run.now());
         let bytes = run.bytes();
         let of_thread = bytes + (bytes * faults.len() as u64 / 2).min(2 * checkpoints::BYTES_MAX);
         Runner {
-            original: Original::new(run, faults, harms, observe),
+            original: Original::new(run, faults, harms),
             harms: harms.into(),
             past: Past::default(),
             room: (BYTES_MAX.saturating_sub(bytes) / of_thread) as usize,

@@ -3,16 +3,13 @@
 use crate::Fault;
 use crate::slices::{STEP, advance_to};
 use highwater_protocol::{Micros, Time, order};
-use highwater_sim::ledger::harms::{Harm, Kind};
-use highwater_sim::ledger::{DELAY, Ledger};
+use highwater_sim::ledger::DELAY;
+use highwater_sim::ledger::harms::{self, Harm, Kind};
 use highwater_sim::pause::pause;
 use highwater_sim::run::checkpoints::Checkpoints;
 use highwater_sim::{BYTES_MAX, Recording, Run, Schedule};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
-
-/// Reads the harms of a run.
-pub type Observe = fn(&Run, &Ledger) -> Vec<Harm>;
 
 /// What it costs to copy a run and to read its harms, in events.
 fn fixed_cost(run: &Run) -> u64 {
@@ -76,7 +73,6 @@ pub(crate) struct Tried {
 pub(crate) struct Original {
     pub schedule: Schedule,
     pub faults: Vec<Fault>,
-    observe: Observe,
     events: u64,
     /// How far the run has come. No trial goes further.
     pub end: Time,
@@ -87,7 +83,7 @@ pub(crate) struct Original {
 }
 
 impl Original {
-    pub fn new(run: &Run, faults: Vec<Fault>, harms: &[Harm], observe: Observe) -> Original {
+    pub fn new(run: &Run, faults: Vec<Fault>, harms: &[Harm]) -> Original {
         let end = run.now();
         // A loss is final once the cluster has settled. The fate of other records can change later.
         let horizon = |harm: &Harm| {
@@ -98,7 +94,6 @@ impl Original {
         Original {
             schedule: run.schedule().clone(),
             faults,
-            observe,
             events: run.events(),
             end,
             horizon: harms.iter().map(horizon).max().unwrap_or(end),
@@ -216,7 +211,7 @@ impl Original {
         if run.now() == self.schedule.end {
             run.finish();
         }
-        Some((self.observe)(run, &run.ledger_of_harms().await).into())
+        Some(harms::of(run, &run.ledger_of_harms().await).into())
     }
 }
 

@@ -4,6 +4,12 @@
 //! [`Cluster`] turns a client's frames into entries of a run's journal, and the brokers' answers
 //! into frames. It keeps the bytes of records and gives them names. It has no sockets, no clock
 //! and none of a broker's rules: each request crosses the simulated link to its broker.
+//!
+//! # Decisions
+//!
+//! - Simulated logs store the ids of batches, and this crate keeps their bytes. `sweeper.rs` frees
+//!   those of deleted records.
+//! - Each batch is read once, and the leader judges its summary.
 #![doc(hidden)]
 
 mod api;

@@ -7116,13 +7116,10 @@ reason-topic-lost =
 reason-lost-none = { $topics } lost none.
 # $topics, $length
 reason-lost-none-but = { $topics } lost none, but took no writes for { $length } longer.
-reason-of-the-loss = The loss has its own reason.
 # $count, $reason
 reason-share = For { $count } of them: { $reason }
 reason-unknown = Highwater can't tell why.
 reason-no-failure = Nothing has failed.
-reason-no-change = No leader and no ISR changed.
-reason-only-internal = No leader of your topics changed, and no replica left their ISRs.
 reason-them =
     { $count ->
         [one] it
@@ -7254,8 +7251,6 @@ reason-asked-for = { $broker } became leader again because the administrator ask
 # $broker, $timer
 reason-periodic-check = { $broker } became leader again only at the controller's periodic check: { $timer }.
 reason-moved = The reassignment finished only after { $brokers } had copied the log and joined the ISR.
-reason-handed-over = { $broker } shut down cleanly, so the controller moved its partitions on at once.
-reason-dir-failed = A disk of { $broker } failed, and other replicas carried on with the partitions on it.
 # $brokers, $count
 reason-disks-full =
     { $count ->
@@ -7297,34 +7292,13 @@ reason-too-few =
     }
 reason-only-eligible = Only { $brokers } could be elected.
 reason-only-in-sync = Only { $brokers } could be elected: the running replicas were out of sync.
-reason-times = That happened { $count } times.
-# $brokers, $timer, $count
-reason-paused-and-fenced =
-    { $count ->
-        [one] { $brokers } was paused for longer than { $timer }, so the controller fenced it.
-       *[other] { $brokers } were paused for longer than { $timer }, so the controller fenced them.
-    }
-# $brokers, $timer, $count
-reason-paused-and-lagged =
-    { $count ->
-        [one] { $brokers } was paused for longer than { $timer }, and acks=all waited until it left the ISR.
-       *[other] { $brokers } were paused for longer than { $timer }, and acks=all waited until they left the ISR.
-    }
-# $members, $timer, $count
-reason-paused-and-removed =
-    { $count ->
-        [one] { $members } was paused, and kept its partitions until { $timer } ran out.
-       *[other] { $members } were paused, and kept their partitions until { $timer } ran out.
-    }
 reason-waits-for-isr = The leader commits nothing until every in-sync replica has it.
 reason-cannot-catch-up = That kept the follower from catching up.
-reason-too-short = Its session had not expired, so nobody replaced it.
-# $client, $broker, $timer
-reason-dead-connection = A power failure closes no connections, so { $client } waited for { $broker } for up to { $timer }.
-# $client, $timer
-reason-backoff = { $client } waited between its attempts: { $timer }.
-# $client, $broker, $timer
-reason-old-leader = { $client } stayed with { $broker }, the former leader, and gives up only after { $timer }.
+# $client, $broker
+reason-dead-connection = A power failure closes no connections, so { $client } kept waiting for { $broker }.
+reason-backoff = { $client } backed off between its attempts.
+# $client, $broker
+reason-old-leader = { $client } kept waiting for { $broker }, the former leader.
 reason-leader-role = leader
 reason-follower-role = in the ISR
 reason-either-role = leader or in the ISR
@@ -7336,12 +7310,8 @@ reason-stayed-until =
         [one] { $who } stayed { $role } until its session expired: { $timer }.
        *[other] { $who } stayed { $role } until their sessions expired: { $timer }.
     }
-# $who, $role, $timer, $count
-reason-stayed =
-    { $count ->
-        [one] { $who } stayed { $role }, because its session had not expired: { $timer }.
-       *[other] { $who } stayed { $role }, because their sessions had not expired: { $timer }.
-    }
+# $who, $role
+reason-stayed = { $who } stayed { $role }.
 # $who, $timer, $count
 reason-new-session = { $who } got a whole new session from the controller that took over: { $timer }.
 # $who, $timer
@@ -7354,12 +7324,7 @@ reason-follower-left =
        *[other] { $waiter } waited for { $brokers } until they left the ISR: { $timer }.
     }
 # $waiter, $brokers
-reason-follower = { $waiter } waits for every in-sync replica, so it waited for { $brokers }.
-reason-takes-up-to = That takes up to { $timer }.
-# $member, $timer
-reason-member-crashed = { $member } crashed, and the group had to wait for its session to expire: { $timer }.
-# $member, $timer
-reason-member-session = The group had to wait for the session of { $member } to expire: { $timer }.
+reason-follower = { $waiter } waited for { $brokers }, still in the ISR.
 # $producer, $timer
 reason-open-until = An open transaction of { $producer } blocked read_committed until { $timer } aborted it.
 reason-open-transaction = read_committed reads no further than an open transaction, and { $producer } had one.
@@ -7379,15 +7344,56 @@ reason-no-metadata = { $producer } had no metadata for the topic within { $limit
 # $producers, $timer
 reason-sent-again-after = The leader reported a timeout after { $timer }, but kept the records, and { $producers } retried without idempotence.
 reason-no-epoch = The committed offset has no leader epoch, so the group didn't notice.
+# $fault, $states
+reason-meanwhile = { $fault } while { $states }
+# $nodes, $count
+reason-was-down =
+    { $count ->
+        [one] { $nodes } was down
+       *[other] { $nodes } were down
+    }
+# $rule, $end
+reason-until = { $rule }, until { $end }.
+reason-lasted = That lasted until { $end }.
+reason-ran-out = { $timer } ran out
+reason-returned = { $nodes } returned
+reason-resumed = { $nodes } resumed
+reason-link-repaired = the link was repaired
+reason-repaired = { $nodes } was repaired
+reason-caught-up = { $brokers } had caught up
+reason-run-ended = the run ended
+reason-recent-follower = { $brokers } had left the ISR, but still held the high watermark back.
+# $partition, $count
+reason-all-down = All { $count } replicas of { $partition } were down.
+reason-both-down = Both replicas of { $partition } were down.
+# $stopped, $minimum
+reason-hurried-move = { $stopped } was stopped before the reassignment had finished, which left fewer replicas than { $minimum }.
+reason-static-member = A static member keeps its partitions while it is away, so nobody read them.
+reason-member-kept = { $member } kept its partitions.
+# $who, $timer
+reason-member-kept-until = { $who } kept its partitions until its session expired: { $timer }.
+# $member, $timer
+reason-old-member = { $member } came back as a new member, so the group waited for the old session to expire: { $timer }.
+# $problem, $count
+reason-but-outputs =
+    { $count ->
+        [one] { $problem }. No acknowledged record was lost, but { $count } output was written twice.
+       *[other] { $problem }. No acknowledged record was lost, but { $count } outputs were written twice.
+    }
+# $count, $reason
+reason-often = It happened { $count } times. For example: { $reason }
+reason-no-zookeeper = Without ZooKeeper there was no controller to elect a leader.
+reason-no-change = No leader and no ISR changed.
+# $fault, $time
+reason-at = { $fault } at { $time }
+reason-again =
+    { $count ->
+        [one] The same happened once more.
+       *[other] The same happened { $count } more times.
+    }
 
 ## The steps of a story: clauses without their time and full stop
 
-# $count, $names
-step-more-harms =
-    { $count ->
-        [one] { $count } more harm: { $names }.
-       *[other] { $count } more harms: { $names }.
-    }
 step-left-out =
     { $count ->
         [one] { $count } more event left out.
@@ -7458,7 +7464,8 @@ step-until-expired =
 step-waited-for = { $clients } waited for { $nodes }
 step-no-leader = { $clients } waited for a leader
 step-no-coordinator = { $clients } found no coordinator
-step-below-minimum = too few replicas were in sync for { $clients }
+# $clients, $minimum
+step-below-minimum = fewer replicas than { $minimum } were in sync, which held up { $clients }
 step-no-controller = { $clients } waited for a controller
 # $clients, $brokers
 step-recovery = { $clients } waited for { $brokers } to recover its logs
@@ -7476,13 +7483,13 @@ step-elected-for = { $brokers } took over { $partitions }
 # $brokers, $partitions
 step-elected-unclean = { $brokers } took over { $partitions } in an unclean election
 # $brokers, $isr
-step-left = { $brokers } left the ISR: { $isr }
+step-left = { $brokers } left the ISR, which is now { $isr }
 # $brokers, $partition
 step-left-one = { $brokers } left the ISR of { $partition }
 # $brokers, $count
 step-left-several = { $brokers } left { $count } ISRs
 # $brokers, $isr
-step-joined = { $brokers } joined the ISR: { $isr }
+step-joined = { $brokers } joined the ISR, which is now { $isr }
 # $brokers, $partition
 step-joined-one = { $brokers } joined the ISR of { $partition }
 # $brokers, $count
@@ -7511,6 +7518,37 @@ step-aborted = a transaction was aborted
 step-and = { $first }, and { $next }
 # $clients, $partition
 step-no-leader-of = { $clients } waited for { $partition } to get a leader
+# $count, $racks
+step-roll-by-rack = { $count } brokers restarted, in { $racks } racks
+# $event, $count, $length
+step-in-all = { $event }: { $count } times, { $length } in all
+# $clients, $brokers, $role
+step-still = { $clients } waited for { $brokers }, still { $role }
+# $clients, $members
+step-static-member = { $clients } waited for { $members }, a static member
+step-no-member = no member was reading for { $clients }
+# $brokers, $isr
+step-rejoined = { $brokers } rejoined the ISR, which is now { $isr }
+# $brokers, $partition
+step-rejoined-one = { $brokers } rejoined the ISR of { $partition }
+# $brokers, $count
+step-rejoined-several = { $brokers } rejoined { $count } ISRs
+step-once-more = { $event }, once more
+step-skipped =
+    { $count ->
+        [one] the group skipped { $count } record
+       *[other] the group skipped { $count } records
+    }
+step-repeated =
+    { $count ->
+        [one] the group processed { $count } record again
+       *[other] the group processed { $count } records again
+    }
+# $event, $count
+step-in-rounds = { $event }, on { $count } occasions
+step-processing = { $clients } was busy with one poll
+step-too-large = the records of { $clients } were too large
+step-cut-off = a cut link held up { $clients }
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -7526,9 +7564,8 @@ remedy-set = set { $settings }
 # $first, $second
 remedy-and = { $first }, and { $second }
 remedy-throughout = { $advice }, from start to end
-remedy-allow-retries = allow retries
 # $topic, $factor
-remedy-replicas = give { $topic } { $factor } replicas
+remedy-replicas = give { $topic } { $factor } replicas (replication.factor={ $factor })
 remedy-eligible-replicas = turn on eligible leader replicas (eligible.leader.replicas.version=1)
 remedy-rewind = seek back to the committed offsets after each abort (rewind=true)
 remedy-commit-after = commit after processing: { $setting }
@@ -7616,3 +7653,119 @@ remedy-more-records =
        *[other] { $after } records are { $what } instead of { $before }
     }
 remedy-the-unanswered = the failed or unanswered writes
+remedy-normal-follower = Kafka dropped the follower as it is meant to: change nothing.
+remedy-normal-group = This is a normal rebalance: change nothing.
+remedy-normal-deploy = This is a healthy deploy, without a rebalance: change nothing.
+remedy-wait-itself = The wait itself is normal.
+remedy-after-move = stop the old brokers only after the reassignment has finished
+remedy-restore-zookeeper = restore the connection to ZooKeeper
+remedy-for-divergence = Against the divergence, { $advice }.
+
+## The last state of a run, and what to do about it
+
+last-at-the-end = At the end, { $states }.
+# $links, $count
+last-cut =
+    { $count ->
+        [one] the link { $links } is still cut
+       *[other] the links { $links } are still cut
+    }
+# $links, $count
+last-slow-link =
+    { $count ->
+        [one] the link { $links } is still slow
+       *[other] the links { $links } are still slow
+    }
+# $nodes, $count
+last-slow =
+    { $count ->
+        [one] { $nodes } is still slow
+       *[other] { $nodes } are still slow
+    }
+last-bad-disk = a disk of { $nodes } is still out of use
+# $partitions, $count
+last-no-leader =
+    { $count ->
+        [one] { $partitions } has no working leader
+       *[other] { $partitions } have no working leader
+    }
+# $partitions, $count
+last-one-copy =
+    { $count ->
+        [one] { $count } record of { $partitions } has only one copy
+       *[other] { $count } records of { $partitions } have only one copy
+    }
+# $partitions, $count
+last-one-replica =
+    { $count ->
+        [one] { $partitions } has one replica left
+       *[other] { $partitions } have one replica left
+    }
+# $partitions, $synced, $replicas, $count
+last-in-sync =
+    { $count ->
+        [one] { $partitions } has { $synced } of { $replicas } replicas in sync
+       *[other] { $partitions } have { $synced } of { $replicas } replicas in sync
+    }
+# $brokers, $partitions, $count
+last-out-of-isr =
+    { $count ->
+        [one] { $brokers } is out of the ISR of { $partitions }
+       *[other] { $brokers } are out of the ISR of { $partitions }
+    }
+# $state, $minimum
+last-below = { $state }, below min.insync.replicas ({ $minimum })
+# $group, $count
+last-deleted =
+    { $count ->
+        [one] Retention has deleted { $count } record that group { $group } has not read, and now has to skip.
+       *[other] Retention has deleted { $count } records that group { $group } has not read, and now has to skip.
+    }
+# $group, $count
+last-too-late =
+    { $count ->
+        [one] Group { $group } never gets the { $count } record from before its start (auto.offset.reset=latest).
+       *[other] Group { $group } never gets the { $count } records from before its start (auto.offset.reset=latest).
+    }
+last-bring-back = bring { $nodes } back
+last-repair = repair { $nodes }
+# $partitions, $replicas
+last-add-replicas = reassign { $partitions } to { $replicas } replicas again
+last-let-catch-up = let { $brokers } catch up before anything else is stopped
+last-keep-longer = keep records for longer than group { $group } can be away, such as with retention.ms=604800000
+last-start-earliest = set auto.offset.reset=earliest if group { $group } needs those records
+
+## What absorbed a fault in a run without harm
+
+absorbed-no-replica = { $nodes } had no replica of your topics.
+absorbed-in-sync =
+    { $count ->
+        [one] { $count } replica stayed in sync
+       *[other] { $count } replicas stayed in sync
+    }
+# $nodes, $rest, $count
+absorbed-follower =
+    { $count ->
+        [one] { $nodes } was only a follower, and { $rest }.
+       *[other] { $nodes } were only followers, and { $rest }.
+    }
+# $nodes, $rest, $count
+absorbed-handover =
+    { $count ->
+        [one] { $nodes } handed its partitions over before it stopped, and { $rest }.
+       *[other] { $nodes } handed their partitions over before they stopped, and { $rest }.
+    }
+# $nodes, $length
+absorbed-late-handover = The handover of { $nodes } took { $length }, and its partitions were served meanwhile.
+# $roll, $rest
+absorbed-roll = { $roll }: each handed its partitions over, and { $rest }.
+# $fault, $rest
+absorbed-replaced = { $fault }, but another replica took over, and { $rest }.
+# $fault, $brokers, $rest
+absorbed-dropped = { $fault }: { $brokers } left the ISR, and { $rest }.
+absorbed-copied = { $fault }, and copied its partitions from the leaders again.
+absorbed-no-controller = { $fault }, but writes went on without a controller: only changes need one.
+absorbed-majority = { $fault }, but the other controllers had a majority.
+absorbed-no-change = { $fault }, but no leader and no ISR changed.
+absorbed-nobody-waited = { $fault }, but that held nobody up.
+absorbed-too-short = { $fault }, but that was over before any session expired.

@@ -1553,8 +1553,8 @@ cause-some-records = 其中 { $count } 条：{ $cause }
 cause-rest = 其余部分还需要另外 { $count } 个故障{ $lines }。
 cause-in-brackets = （{ $lines }）
 cause-lines = 第 { $lines } 行
-cause-either = 两者之一即已足够：{ $first }，或者 { $second }。
-cause-any = 以下任何一项即已足够：{ $ways }。
+cause-either = 任意一个都会导致这个结果：{ $first }，或者 { $second }。
+cause-any = 以下任意一项都会导致这个结果：{ $ways }。
 cause-request = 管理员在 { $time } 执行了 `{ $action }`
 cause-action = 脚本在 { $time } 执行了 `{ $action }`
 cause-setting = { $setting } 是原因之一：改为 { $value } 就不会发生。
@@ -1825,17 +1825,17 @@ verdict-failed = 有 { $count } 条消息写入失败
 verdict-waited = 写入最长等待了 { $length }
 verdict-write-outage = 写入中断了 { $length }
 verdict-write-outage-of = 生产者 { $name } 的写入中断了 { $length }
-verdict-write-outage-in = { $partitions } 的写入中断了 { $length }
-verdict-write-outage-of-in = 生产者 { $name } 对 { $partitions } 的写入中断了 { $length }
+verdict-write-outage-in = { $partitions } 写入中断 { $length }
+verdict-write-outage-of-in = 生产者 { $name } 对 { $partitions } 的写入中断 { $length }
 verdict-read-outage = 消费者 { $name } 读不到已写入的消息，持续 { $length }
-verdict-read-outage-in = 消费者 { $name } 读不到 { $partitions } 已写入的消息，持续 { $length }
+verdict-read-outage-in = 消费者 { $name } 读不到 { $partitions } 已写入的消息，读取中断 { $length }
 verdict-held = 消费者 { $name } 读不到高水位以下的消息，持续 { $length }
 verdict-held-in = 消费者 { $name } 读不到 { $partitions } 高水位以下的消息，持续 { $length }
 verdict-for-once = { $length }（{ $from } 至 { $to }）
 verdict-for-the-rest = { $length }（{ $from } 至运行结束）
 verdict-for-often = { $length }（共 { $count } 次，整次运行 { $run }）
-verdict-for-up-to = { $length }（最长）
-verdict-for-up-to-in-all = { $length }（累计最长）
+verdict-for-up-to = ，最长 { $length }
+verdict-for-up-to-in-all = ，累计最长 { $length }
 verdict-longest = 最长的一次中断：{ $cause }
 verdict-explains = 这是其中 { $count } 条的原因，其余另有原因。
 verdict-more-producers = { $outage }；另有 { $count } 个生产者也曾中断
@@ -5034,12 +5034,9 @@ reason-topic = 主题 { $names }
 reason-topic-lost = 主题 { $topic } 丢失了 { $count } 条已确认的消息
 reason-lost-none = { $topics } 一条未丢。
 reason-lost-none-but = { $topics } 一条未丢，但多中断了 { $length }。
-reason-of-the-loss = 消息丢失另有原因。
 reason-share = 其中 { $count } 条：{ $reason }
 reason-unknown = Highwater 无法判断原因。
 reason-no-failure = 还没有发生任何故障。
-reason-no-change = leader 和 ISR 都没有变化。
-reason-only-internal = 这些主题的 leader 没有变化，也没有副本离开 ISR。
 reason-them = 这些消息
 reason-the-commits = 最近提交的偏移量
 reason-the-state = 事务的状态
@@ -5110,8 +5107,6 @@ reason-removed-in-elr = 这是 Kafka 的缺陷：重分配删除了 { $broker } 
 reason-asked-for = 管理员要求切回首选 leader，{ $broker } 因此重新成为 leader。
 reason-periodic-check = 要等到控制器定期检查，{ $broker } 才重新成为 leader：{ $timer }。
 reason-moved = { $brokers } 复制完日志并加入 ISR 之后，重分配才算完成。
-reason-handed-over = { $broker } 是优雅关闭的，控制器立即交接了它的分区。
-reason-dir-failed = { $broker } 坏了一块磁盘，上面的分区由其他副本接手。
 reason-disks-full = { $brokers } 的磁盘写满了，上面的副本随之离线。
 reason-recovery = { $broker } 没有正常关闭，启动时要重读 { $size } 的日志。
 reason-recovery-again = 中途又被强制结束，只好从头再来。
@@ -5133,31 +5128,27 @@ reason-hurried-roll = 上一个 broker 还没回到 ISR 就重启了下一个，
 reason-too-few = 同步副本只剩 { $count } 个，低于 { $minimum }。
 reason-only-eligible = 只有 { $brokers } 有资格当选。
 reason-only-in-sync = 还在运行的副本都未同步，只有 { $brokers } 有资格当选。
-reason-times = 这种情况出现了 { $count } 次。
-reason-paused-and-fenced = { $brokers } 的暂停超过了 { $timer }，被控制器隔离。
-reason-paused-and-lagged = { $brokers } 的暂停超过了 { $timer }，acks=all 一直等到它被移出 ISR。
-reason-paused-and-removed = { $members } 暂停了，分区要等 { $timer } 到期才会转给别人。
 reason-waits-for-isr = 所有同步副本都拿到消息，leader 才会提交。
 reason-cannot-catch-up = follower 因此追不上。
-reason-too-short = 它的会话还没过期，所以没有被替换。
-reason-dead-connection = 断电不会关闭连接，{ $client } 会一直等 { $broker }，直到 { $timer } 到期。
-reason-backoff = { $client } 每次重试前都要退避：{ $timer }。
-reason-old-leader = { $client } 还在等旧 leader（{ $broker }），要到 { $timer } 到期才放弃。
+reason-dead-connection = 断电不会关闭连接，所以 { $client } 一直在等 { $broker }。
+reason-backoff = { $client } 每次重试前都要退避。
+reason-old-leader = { $client } 一直在等旧 leader（{ $broker }）。
 reason-leader-role = 仍是 leader
 reason-follower-role = 仍留在 ISR 中
 reason-either-role = 仍是 leader 或留在 ISR 中
 reason-and-then = { $fault }后
 reason-no-handover = controlled.shutdown.enable=false 时，停机和崩溃没有区别。
 reason-stayed-until = { $who } { $role }，直到会话过期：{ $timer }。
-reason-stayed = { $who } { $role }，因为会话还没过期：{ $timer }。
+reason-stayed = { $who } { $role }。
 reason-new-session = { $who } 又从刚接手的控制器那里得到一个完整的新会话：{ $timer }。
 reason-old-session = { $who } 要等旧会话过期才能重新注册：{ $timer }。
 reason-watermark = 高水位
-reason-follower-left = { $waiter } 一直在等 { $brokers }，直到它被移出 ISR：{ $timer }。
-reason-follower = { $waiter } 要等所有同步副本，所以一直在等 { $brokers }。
-reason-takes-up-to = 最长要等 { $timer }。
-reason-member-crashed = { $member } 崩溃后，消费者组要等它的会话过期：{ $timer }。
-reason-member-session = 消费者组要等 { $member } 的会话过期：{ $timer }。
+reason-follower-left =
+    { $count ->
+        [one] { $waiter } 一直在等 { $brokers }，直到它被移出 ISR：{ $timer }。
+       *[other] { $waiter } 一直在等 { $brokers }，直到它们被移出 ISR：{ $timer }。
+    }
+reason-follower = { $brokers } 还在 ISR 中，{ $waiter } 只能等待。
 reason-open-until = { $producer } 未结束的事务阻塞了 read_committed 消费者，直到 { $timer } 到期才被中止。
 reason-open-transaction = { $producer } 有事务尚未结束，read_committed 消费者无法继续读取。
 reason-but-copies = { $problem }。已确认的消息没有丢失，但有 { $count } 条被重复写入。
@@ -5169,10 +5160,34 @@ reason-the-leader = leader
 reason-no-metadata = { $producer } 在 { $limit } 内没有拿到主题的元数据。
 reason-sent-again-after = leader 在 { $timer } 之后返回超时，但消息已经写入，而 { $producers } 未启用幂等就重试了。
 reason-no-epoch = 已提交的偏移量不带 leader epoch，消费者组因此没有察觉。
+reason-meanwhile = { $states } 期间，{ $fault }
+reason-was-down = { $nodes } 离线
+reason-until = { $rule }，直到 { $end }。
+reason-lasted = 这一直持续到 { $end }。
+reason-ran-out = { $timer } 到期
+reason-returned = { $nodes } 恢复
+reason-resumed = { $nodes } 恢复运行
+reason-link-repaired = 链路恢复
+reason-repaired = { $nodes } 修好
+reason-caught-up = { $brokers } 追上
+reason-run-ended = 运行结束
+reason-recent-follower = { $brokers } 已被移出 ISR，却仍然挡着高水位。
+reason-all-down = { $partition } 的 { $count } 个副本全部离线。
+reason-both-down = { $partition } 的两个副本都已离线。
+reason-hurried-move = 重分配还没完成就停掉了 { $stopped }，同步副本数低于 { $minimum }。
+reason-static-member = 静态成员离线期间仍保留自己的分区，所以没有人读取它们。
+reason-member-kept = { $member } 仍然占着自己的分区。
+reason-member-kept-until = { $who } 仍然占着分区，直到会话过期：{ $timer }。
+reason-old-member = { $member } 以新成员的身份回来，消费者组只能等旧会话过期：{ $timer }。
+reason-but-outputs = { $problem }。已确认的消息没有丢失，但有 { $count } 条输出被重复写入。
+reason-often = 消息以同样的方式丢失了 { $count } 次，比如：{ $reason }
+reason-no-zookeeper = 连不上 ZooKeeper，就没有控制器来选举 leader。
+reason-no-change = leader 和 ISR 都没有变化。
+reason-at = { $time } 时，{ $fault }
+reason-again = 同样的情况还出现了 { $count } 次。
 
 ## The steps of a story: clauses without their time and full stop
 
-step-more-harms = 另有 { $count } 项影响：{ $names }。
 step-left-out = 另有 { $count } 个事件未列出。
 step-clients = { $count } 个客户端
 step-group = 消费者组 { $name }
@@ -5203,7 +5218,7 @@ step-until-expired = { $clients } 在等待 { $brokers } 的会话过期
 step-waited-for = { $clients } 在等待 { $nodes }
 step-no-leader = 没有 leader，{ $clients } 只能等待
 step-no-coordinator = { $clients } 找不到协调器
-step-below-minimum = 同步副本不足，{ $clients } 受阻
+step-below-minimum = 同步副本数低于 { $minimum }，{ $clients } 受阻
 step-no-controller = 没有可用的控制器，{ $clients } 只能等待
 step-recovery = { $clients } 在等待 { $brokers } 恢复日志
 step-throttle = { $clients } 因限流而受阻
@@ -5216,10 +5231,10 @@ step-leaderless = { $partitions } 失去了 leader
 step-elected = { $broker } 成为 leader
 step-elected-for = { $brokers } 成为 { $partitions } 的 leader
 step-elected-unclean = { $brokers } 通过 unclean 选举成为 { $partitions } 的 leader
-step-left = { $brokers } 离开 ISR：{ $isr }
-step-left-one = { $brokers } 离开 { $partition } 的 ISR
-step-left-several = { $brokers } 离开 { $count } 个分区的 ISR
-step-joined = { $brokers } 加入 ISR：{ $isr }
+step-left = { $brokers } 被移出 ISR，ISR 变为 { $isr }
+step-left-one = { $brokers } 被移出 { $partition } 的 ISR
+step-left-several = { $brokers } 被移出 { $count } 个分区的 ISR
+step-joined = { $brokers } 加入 ISR，ISR 变为 { $isr }
 step-joined-one = { $brokers } 加入 { $partition } 的 ISR
 step-joined-several = { $brokers } 加入 { $count } 个分区的 ISR
 step-expired = 保留策略删除了偏移量 { $offset } 之前的消息
@@ -5239,6 +5254,21 @@ step-marker-lost = { $broker } 成为 leader，但它没有事务标记
 step-aborted = 一个事务被中止
 step-and = { $first }，{ $next }
 step-no-leader-of = { $partition } 没有 leader，{ $clients } 只能等待
+step-roll-by-rack = { $racks } 个机架的 { $count } 个 broker 依次重启
+step-in-all = { $event }，共 { $count } 次，累计 { $length }
+step-still = { $brokers } { $role }，{ $clients } 只能等待
+step-static-member = { $clients } 在等待静态成员（{ $members }）
+step-no-member = { $clients } 没有成员在读取
+step-rejoined = { $brokers } 重新加入 ISR，ISR 变为 { $isr }
+step-rejoined-one = { $brokers } 重新加入 { $partition } 的 ISR
+step-rejoined-several = { $brokers } 重新加入 { $count } 个分区的 ISR
+step-once-more = { $event }（又一次）
+step-skipped = 消费者组跳过了 { $count } 条消息
+step-repeated = 消费者组重复处理了 { $count } 条消息
+step-in-rounds = { $event }，分 { $count } 次发生
+step-processing = { $clients } 还在处理一次 poll
+step-too-large = { $clients } 的消息太大
+step-cut-off = { $clients } 因链路中断而受阻
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -5252,8 +5282,7 @@ remedy-downgrade = 改用没有这个缺陷的 Kafka { $release }
 remedy-set = 设置 { $settings }
 remedy-and = { $first }，并{ $second }
 remedy-throughout = 从头到尾都{ $advice }
-remedy-allow-retries = 允许重试
-remedy-replicas = 把 { $topic } 增加到 { $factor } 个副本
+remedy-replicas = 把 { $topic } 增加到 { $factor } 个副本（replication.factor={ $factor }）
 remedy-eligible-replicas = 启用 ELR，让更多副本保留当选资格（eligible.leader.replicas.version=1）
 remedy-rewind = 每次中止事务后回到已提交的偏移量（rewind=true）
 remedy-commit-after = 处理完再提交：{ $setting }
@@ -5318,3 +5347,49 @@ remedy-the-skips = 跳过的消息
 remedy-the-repeats = 重复的消息
 remedy-more-records = { $what }的消息从 { $before } 条增至 { $after } 条
 remedy-the-unanswered = 失败或没有响应的写入
+remedy-normal-follower = Kafka 按设计移出了这个 follower，不需要改动。
+remedy-normal-group = 这是一次正常的再均衡，不需要改动。
+remedy-normal-deploy = 这是一次正常的发布，没有触发再均衡，不需要改动。
+remedy-wait-itself = 这段等待本身是正常的。
+remedy-after-move = 等重分配完成之后再停旧的 broker
+remedy-restore-zookeeper = 恢复与 ZooKeeper 的连接
+remedy-for-divergence = 要解决副本不一致，请{ $advice }。
+
+## The last state of a run, and what to do about it
+
+last-at-the-end = 运行结束时，{ $states }。
+last-cut = { $links } 的链路仍然中断
+last-slow-link = { $links } 的链路仍然很慢
+last-slow = { $nodes } 仍然很慢
+last-bad-disk = { $nodes } 仍有磁盘无法使用
+last-no-leader = { $partitions } 没有可用的 leader
+last-one-copy = { $partitions } 有 { $count } 条消息只剩一份
+last-one-replica = { $partitions } 只剩一个副本
+last-in-sync = { $partitions } 的 { $replicas } 个副本中只有 { $synced } 个已同步
+last-out-of-isr = { $brokers } 仍不在 { $partitions } 的 ISR 中
+last-below = { $state }，低于 min.insync.replicas（{ $minimum }）
+last-deleted = 消费者组 { $group } 还没读到的 { $count } 条消息已被保留策略删除，只能跳过。
+last-too-late = 消费者组 { $group } 永远读不到它启动之前的 { $count } 条消息（auto.offset.reset=latest）。
+last-bring-back = 恢复 { $nodes }
+last-repair = 修好 { $nodes }
+last-add-replicas = 把 { $partitions } 重分配回 { $replicas } 个副本
+last-let-catch-up = 等 { $brokers } 追上之后再停别的 broker
+last-keep-longer = 让消息的保留时间长于消费者组 { $group } 可能离线的时间，比如 retention.ms=604800000
+last-start-earliest = 如果消费者组 { $group } 需要这些消息，就设置 auto.offset.reset=earliest
+
+## What absorbed a fault in a run without harm
+
+absorbed-no-replica = { $nodes } 上没有这些主题的副本。
+absorbed-in-sync = 仍有 { $count } 个副本保持同步
+absorbed-follower = { $nodes } 只是 follower，{ $rest }。
+absorbed-handover = { $nodes } 先交接了分区才关闭，{ $rest }。
+absorbed-late-handover = { $nodes } 用了 { $length } 才交接完，其间分区照常服务。
+absorbed-roll = { $roll }：每个都先交接了分区，{ $rest }。
+absorbed-replaced = { $fault }，但其他副本接手了，{ $rest }。
+absorbed-dropped = { $fault }：{ $brokers } 被移出 ISR，{ $rest }。
+absorbed-copied = { $fault }，随后从 leader 重新复制了数据。
+absorbed-no-controller = { $fault }，但没有控制器也能继续写入：只有变更才需要它。
+absorbed-majority = { $fault }，但其余的控制器仍占多数。
+absorbed-no-change = { $fault }，但 leader 和 ISR 都没有变化。
+absorbed-nobody-waited = { $fault }，但没有客户端因此受阻。
+absorbed-too-short = { $fault }，但在会话过期之前就恢复了。

@@ -1553,8 +1553,8 @@ cause-some-records = 其中 { $count } 筆：{ $cause }
 cause-rest = 其餘部分還需要另外 { $count } 個故障{ $lines }。
 cause-in-brackets = （{ $lines }）
 cause-lines = 第 { $lines } 行
-cause-either = 兩者之一即已足夠：{ $first }，或者 { $second }。
-cause-any = 以下任何一項即已足夠：{ $ways }。
+cause-either = 任何一個都會導致這個結果：{ $first }，或者 { $second }。
+cause-any = 以下任何一項都會導致這個結果：{ $ways }。
 cause-request = 管理員在 { $time } 執行了 `{ $action }`
 cause-action = 腳本在 { $time } 執行了 `{ $action }`
 cause-setting = { $setting } 是原因之一：改為 { $value } 就不會發生。
@@ -1825,17 +1825,17 @@ verdict-failed = 有 { $count } 筆訊息寫入失敗
 verdict-waited = 寫入最長等待了 { $length }
 verdict-write-outage = 寫入中斷了 { $length }
 verdict-write-outage-of = 生產者 { $name } 的寫入中斷了 { $length }
-verdict-write-outage-in = { $partitions } 的寫入中斷了 { $length }
-verdict-write-outage-of-in = 生產者 { $name } 對 { $partitions } 的寫入中斷了 { $length }
+verdict-write-outage-in = { $partitions } 寫入中斷 { $length }
+verdict-write-outage-of-in = 生產者 { $name } 對 { $partitions } 的寫入中斷 { $length }
 verdict-read-outage = 消費者 { $name } 讀不到已寫入的訊息，持續 { $length }
-verdict-read-outage-in = 消費者 { $name } 讀不到 { $partitions } 已寫入的訊息，持續 { $length }
+verdict-read-outage-in = 消費者 { $name } 讀不到 { $partitions } 已寫入的訊息，讀取中斷 { $length }
 verdict-held = 消費者 { $name } 讀不到高水位以下的訊息，持續 { $length }
 verdict-held-in = 消費者 { $name } 讀不到 { $partitions } 高水位以下的訊息，持續 { $length }
 verdict-for-once = { $length }（{ $from } 至 { $to }）
 verdict-for-the-rest = { $length }（{ $from } 至執行結束）
 verdict-for-often = { $length }（共 { $count } 次，整次執行 { $run }）
-verdict-for-up-to = { $length }（最長）
-verdict-for-up-to-in-all = { $length }（累計最長）
+verdict-for-up-to = ，最長 { $length }
+verdict-for-up-to-in-all = ，累計最長 { $length }
 verdict-longest = 最長的一次中斷：{ $cause }
 verdict-explains = 這是其中 { $count } 筆的原因，其餘另有原因。
 verdict-more-producers = { $outage }；另有 { $count } 個生產者也曾中斷
@@ -5034,12 +5034,9 @@ reason-topic = topic { $names }
 reason-topic-lost = topic { $topic } 遺失了 { $count } 筆已確認的訊息
 reason-lost-none = { $topics } 一筆未遺失。
 reason-lost-none-but = { $topics } 一筆未遺失，但多中斷了 { $length }。
-reason-of-the-loss = 訊息遺失另有原因。
 reason-share = 其中 { $count } 筆：{ $reason }
 reason-unknown = Highwater 無法判斷原因。
 reason-no-failure = 還沒有發生任何故障。
-reason-no-change = leader 和 ISR 都沒有變化。
-reason-only-internal = 這些 topic 的 leader 沒有變化，也沒有副本離開 ISR。
 reason-them = 這些訊息
 reason-the-commits = 最近提交的 offset
 reason-the-state = 交易的狀態
@@ -5110,8 +5107,6 @@ reason-removed-in-elr = 這是 Kafka 的缺陷：重新分配刪除了 { $broker
 reason-asked-for = 管理員要求切回首選 leader，{ $broker } 因此重新成為 leader。
 reason-periodic-check = 要等到控制器定期檢查，{ $broker } 才重新成為 leader：{ $timer }。
 reason-moved = { $brokers } 複製完日誌並加入 ISR 之後，重新分配才算完成。
-reason-handed-over = { $broker } 是正常關閉的，控制器立即交接了它的 partition。
-reason-dir-failed = { $broker } 壞了一塊磁碟，上面的 partition 由其他副本接手。
 reason-disks-full = { $brokers } 的磁碟寫滿了，上面的副本隨之離線。
 reason-recovery = { $broker } 沒有正常關閉，啟動時要重讀 { $size } 的日誌。
 reason-recovery-again = 中途又被強制結束，只好從頭再來。
@@ -5133,31 +5128,27 @@ reason-hurried-roll = 上一個 broker 還沒回到 ISR 就重新啟動了下一
 reason-too-few = 同步副本只剩 { $count } 個，低於 { $minimum }。
 reason-only-eligible = 只有 { $brokers } 有資格當選。
 reason-only-in-sync = 還在執行的副本都未同步，只有 { $brokers } 有資格當選。
-reason-times = 這種情況出現了 { $count } 次。
-reason-paused-and-fenced = { $brokers } 的暫停超過了 { $timer }，被控制器隔離。
-reason-paused-and-lagged = { $brokers } 的暫停超過了 { $timer }，acks=all 一直等到它被移出 ISR。
-reason-paused-and-removed = { $members } 暫停了，partition 要等 { $timer } 到期才會轉給別人。
 reason-waits-for-isr = 所有同步副本都拿到訊息，leader 才會提交。
 reason-cannot-catch-up = follower 因此追不上。
-reason-too-short = 它的 session 還沒過期，所以沒有被替換。
-reason-dead-connection = 斷電不會關閉連線，{ $client } 會一直等 { $broker }，直到 { $timer } 到期。
-reason-backoff = { $client } 每次重試前都要退避：{ $timer }。
-reason-old-leader = { $client } 還在等舊 leader（{ $broker }），要到 { $timer } 到期才放棄。
+reason-dead-connection = 斷電不會關閉連線，所以 { $client } 一直在等 { $broker }。
+reason-backoff = { $client } 每次重試前都要退避。
+reason-old-leader = { $client } 一直在等舊 leader（{ $broker }）。
 reason-leader-role = 仍是 leader
 reason-follower-role = 仍留在 ISR 中
 reason-either-role = 仍是 leader 或留在 ISR 中
 reason-and-then = { $fault }後
 reason-no-handover = controlled.shutdown.enable=false 時，停機和崩潰沒有區別。
 reason-stayed-until = { $who } { $role }，直到 session 過期：{ $timer }。
-reason-stayed = { $who } { $role }，因為 session 還沒過期：{ $timer }。
+reason-stayed = { $who } { $role }。
 reason-new-session = { $who } 又從剛接手的控制器那裡得到一個完整的新 session：{ $timer }。
 reason-old-session = { $who } 要等舊 session 過期才能重新註冊：{ $timer }。
 reason-watermark = 高水位
-reason-follower-left = { $waiter } 一直在等 { $brokers }，直到它被移出 ISR：{ $timer }。
-reason-follower = { $waiter } 要等所有同步副本，所以一直在等 { $brokers }。
-reason-takes-up-to = 最長要等 { $timer }。
-reason-member-crashed = { $member } 崩潰後，消費者群組要等它的 session 過期：{ $timer }。
-reason-member-session = 消費者群組要等 { $member } 的 session 過期：{ $timer }。
+reason-follower-left =
+    { $count ->
+        [one] { $waiter } 一直在等 { $brokers }，直到它被移出 ISR：{ $timer }。
+       *[other] { $waiter } 一直在等 { $brokers }，直到它們被移出 ISR：{ $timer }。
+    }
+reason-follower = { $brokers } 還在 ISR 中，{ $waiter } 只能等待。
 reason-open-until = { $producer } 未結束的交易阻塞了 read_committed 消費者，直到 { $timer } 到期才被中止。
 reason-open-transaction = { $producer } 有交易尚未結束，read_committed 消費者無法繼續讀取。
 reason-but-copies = { $problem }。已確認的訊息沒有遺失，但有 { $count } 筆被重複寫入。
@@ -5169,10 +5160,34 @@ reason-the-leader = leader
 reason-no-metadata = { $producer } 在 { $limit } 內沒有拿到 topic 的 metadata。
 reason-sent-again-after = leader 在 { $timer } 之後返回逾時，但訊息已經寫入，而 { $producers } 未啟用冪等就重試了。
 reason-no-epoch = 已提交的 offset 不帶 leader epoch，消費者群組因此沒有察覺。
+reason-meanwhile = { $states } 期間，{ $fault }
+reason-was-down = { $nodes } 離線
+reason-until = { $rule }，直到 { $end }。
+reason-lasted = 這一直持續到 { $end }。
+reason-ran-out = { $timer } 到期
+reason-returned = { $nodes } 恢復
+reason-resumed = { $nodes } 恢復執行
+reason-link-repaired = 鏈路恢復
+reason-repaired = { $nodes } 修好
+reason-caught-up = { $brokers } 追上
+reason-run-ended = 執行結束
+reason-recent-follower = { $brokers } 已被移出 ISR，卻仍然擋著高水位。
+reason-all-down = { $partition } 的 { $count } 個副本全部離線。
+reason-both-down = { $partition } 的兩個副本都已離線。
+reason-hurried-move = 重新分配還沒完成就停掉了 { $stopped }，同步副本數低於 { $minimum }。
+reason-static-member = 靜態成員離線期間仍保留自己的 partition，所以沒有人讀取它們。
+reason-member-kept = { $member } 仍然佔著自己的 partition。
+reason-member-kept-until = { $who } 仍然佔著 partition，直到 session 過期：{ $timer }。
+reason-old-member = { $member } 以新成員的身分回來，消費者群組只能等舊 session 過期：{ $timer }。
+reason-but-outputs = { $problem }。已確認的訊息沒有遺失，但有 { $count } 筆輸出被重複寫入。
+reason-often = 訊息以同樣的方式遺失了 { $count } 次，例如：{ $reason }
+reason-no-zookeeper = 連不上 ZooKeeper，就沒有控制器來選舉 leader。
+reason-no-change = leader 和 ISR 都沒有變化。
+reason-at = { $time } 時，{ $fault }
+reason-again = 同樣的情況還出現了 { $count } 次。
 
 ## The steps of a story: clauses without their time and full stop
 
-step-more-harms = 另有 { $count } 項影響：{ $names }。
 step-left-out = 另有 { $count } 個事件未列出。
 step-clients = { $count } 個用戶端
 step-group = 消費者群組 { $name }
@@ -5203,7 +5218,7 @@ step-until-expired = { $clients } 在等待 { $brokers } 的 session 過期
 step-waited-for = { $clients } 在等待 { $nodes }
 step-no-leader = 沒有 leader，{ $clients } 只能等待
 step-no-coordinator = { $clients } 找不到協調器
-step-below-minimum = 同步副本不足，{ $clients } 受阻
+step-below-minimum = 同步副本數低於 { $minimum }，{ $clients } 受阻
 step-no-controller = 沒有可用的控制器，{ $clients } 只能等待
 step-recovery = { $clients } 在等待 { $brokers } 恢復日誌
 step-throttle = { $clients } 因限流而受阻
@@ -5216,10 +5231,10 @@ step-leaderless = { $partitions } 失去了 leader
 step-elected = { $broker } 成為 leader
 step-elected-for = { $brokers } 成為 { $partitions } 的 leader
 step-elected-unclean = { $brokers } 透過 unclean 選舉成為 { $partitions } 的 leader
-step-left = { $brokers } 離開 ISR：{ $isr }
-step-left-one = { $brokers } 離開 { $partition } 的 ISR
-step-left-several = { $brokers } 離開 { $count } 個 partition 的 ISR
-step-joined = { $brokers } 加入 ISR：{ $isr }
+step-left = { $brokers } 被移出 ISR，ISR 變為 { $isr }
+step-left-one = { $brokers } 被移出 { $partition } 的 ISR
+step-left-several = { $brokers } 被移出 { $count } 個 partition 的 ISR
+step-joined = { $brokers } 加入 ISR，ISR 變為 { $isr }
 step-joined-one = { $brokers } 加入 { $partition } 的 ISR
 step-joined-several = { $brokers } 加入 { $count } 個 partition 的 ISR
 step-expired = 保留策略刪除了 offset { $offset } 之前的訊息
@@ -5239,6 +5254,21 @@ step-marker-lost = { $broker } 成為 leader，但它沒有交易標記
 step-aborted = 一個交易被中止
 step-and = { $first }，{ $next }
 step-no-leader-of = { $partition } 沒有 leader，{ $clients } 只能等待
+step-roll-by-rack = { $racks } 個機架的 { $count } 個 broker 依序重新啟動
+step-in-all = { $event }，共 { $count } 次，累計 { $length }
+step-still = { $brokers } { $role }，{ $clients } 只能等待
+step-static-member = { $clients } 在等待靜態成員（{ $members }）
+step-no-member = { $clients } 沒有成員在讀取
+step-rejoined = { $brokers } 重新加入 ISR，ISR 變為 { $isr }
+step-rejoined-one = { $brokers } 重新加入 { $partition } 的 ISR
+step-rejoined-several = { $brokers } 重新加入 { $count } 個 partition 的 ISR
+step-once-more = { $event }（又一次）
+step-skipped = 消費者群組跳過了 { $count } 筆訊息
+step-repeated = 消費者群組重複處理了 { $count } 筆訊息
+step-in-rounds = { $event }，分 { $count } 次發生
+step-processing = { $clients } 還在處理一次 poll
+step-too-large = { $clients } 的訊息太大
+step-cut-off = { $clients } 因鏈路中斷而受阻
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -5252,8 +5282,7 @@ remedy-downgrade = 改用沒有這個缺陷的 Kafka { $release }
 remedy-set = 設定 { $settings }
 remedy-and = { $first }，並{ $second }
 remedy-throughout = 從頭到尾都{ $advice }
-remedy-allow-retries = 允許重試
-remedy-replicas = 把 { $topic } 增加到 { $factor } 個副本
+remedy-replicas = 把 { $topic } 增加到 { $factor } 個副本（replication.factor={ $factor }）
 remedy-eligible-replicas = 啟用 ELR，讓更多副本保留當選資格（eligible.leader.replicas.version=1）
 remedy-rewind = 每次中止交易後回到已提交的 offset（rewind=true）
 remedy-commit-after = 處理完再提交：{ $setting }
@@ -5318,3 +5347,49 @@ remedy-the-skips = 跳過的訊息
 remedy-the-repeats = 重複的訊息
 remedy-more-records = { $what }的訊息從 { $before } 筆增至 { $after } 筆
 remedy-the-unanswered = 失敗或沒有回應的寫入
+remedy-normal-follower = Kafka 依設計移出了這個 follower，不需要改動。
+remedy-normal-group = 這是一次正常的再平衡，不需要改動。
+remedy-normal-deploy = 這是一次正常的部署，沒有觸發再平衡，不需要改動。
+remedy-wait-itself = 這段等待本身是正常的。
+remedy-after-move = 等重新分配完成之後再停舊的 broker
+remedy-restore-zookeeper = 恢復與 ZooKeeper 的連線
+remedy-for-divergence = 要解決副本不一致，請{ $advice }。
+
+## The last state of a run, and what to do about it
+
+last-at-the-end = 執行結束時，{ $states }。
+last-cut = { $links } 的鏈路仍然中斷
+last-slow-link = { $links } 的鏈路仍然很慢
+last-slow = { $nodes } 仍然很慢
+last-bad-disk = { $nodes } 仍有磁碟無法使用
+last-no-leader = { $partitions } 沒有可用的 leader
+last-one-copy = { $partitions } 有 { $count } 筆訊息只剩一份
+last-one-replica = { $partitions } 只剩一個副本
+last-in-sync = { $partitions } 的 { $replicas } 個副本中只有 { $synced } 個已同步
+last-out-of-isr = { $brokers } 仍不在 { $partitions } 的 ISR 中
+last-below = { $state }，低於 min.insync.replicas（{ $minimum }）
+last-deleted = 消費者群組 { $group } 還沒讀到的 { $count } 筆訊息已被保留策略刪除，只能跳過。
+last-too-late = 消費者群組 { $group } 永遠讀不到它啟動之前的 { $count } 筆訊息（auto.offset.reset=latest）。
+last-bring-back = 恢復 { $nodes }
+last-repair = 修好 { $nodes }
+last-add-replicas = 把 { $partitions } 重新分配回 { $replicas } 個副本
+last-let-catch-up = 等 { $brokers } 追上之後再停別的 broker
+last-keep-longer = 讓訊息的保留時間長於消費者群組 { $group } 可能離線的時間，例如 retention.ms=604800000
+last-start-earliest = 如果消費者群組 { $group } 需要這些訊息，就設定 auto.offset.reset=earliest
+
+## What absorbed a fault in a run without harm
+
+absorbed-no-replica = { $nodes } 上沒有這些 topic 的副本。
+absorbed-in-sync = 仍有 { $count } 個副本保持同步
+absorbed-follower = { $nodes } 只是 follower，{ $rest }。
+absorbed-handover = { $nodes } 先交接了 partition 才關閉，{ $rest }。
+absorbed-late-handover = { $nodes } 花了 { $length } 才交接完，期間 partition 照常服務。
+absorbed-roll = { $roll }：每個都先交接了 partition，{ $rest }。
+absorbed-replaced = { $fault }，但其他副本接手了，{ $rest }。
+absorbed-dropped = { $fault }：{ $brokers } 被移出 ISR，{ $rest }。
+absorbed-copied = { $fault }，隨後從 leader 重新複製了資料。
+absorbed-no-controller = { $fault }，但沒有控制器也能繼續寫入：只有變更才需要它。
+absorbed-majority = { $fault }，但其餘的控制器仍佔多數。
+absorbed-no-change = { $fault }，但 leader 和 ISR 都沒有變化。
+absorbed-nobody-waited = { $fault }，但沒有用戶端因此受阻。
+absorbed-too-short = { $fault }，但在 session 過期之前就恢復了。

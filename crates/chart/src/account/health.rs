@@ -6,7 +6,7 @@ use crate::harm::Point;
 use crate::observed::Observed;
 use crate::topics::is_ordinary;
 use highwater_protocol::{Micros, PartitionId, Time, order};
-use highwater_sim::ledger::harms::{self, Rank};
+use highwater_sim::ledger::harms::{Harms, Rank};
 use highwater_sim::ledger::health::Course;
 pub(crate) use highwater_sim::ledger::health::Health;
 use highwater_sim::ledger::{Availability, Interval, merged, total};
@@ -113,6 +113,7 @@ impl Groups {
         run: &Run,
         ledger: &Ledger,
         accounts: &[PartitionAccount],
+        harms: &Harms,
         point: Option<&Point>,
     ) -> Groups {
         let history = run.history();
@@ -121,13 +122,13 @@ impl Groups {
             part.partition.iter().for_each(|id| shares[usize::from(id.0)] += part.amount);
         }
         let mut amounts = vec![Vec::new(); history.partitions.len()];
-        for (rank, harm) in harms::ranked(run, ledger, harms::of(run, ledger)) {
+        for (rank, harm) in &harms.ranked {
             for (id, amount) in harm.parts.iter().filter_map(|it| Some((it.partition?, it.amount)))
             {
                 let own: &mut Vec<(Reverse<Rank>, u64)> = &mut amounts[usize::from(id.0)];
                 match own.last_mut() {
-                    Some((last, sum)) if last.0 == rank => *sum += amount,
-                    _ => own.push((Reverse(rank), amount)),
+                    Some((last, sum)) if last.0 == *rank => *sum += amount,
+                    _ => own.push((Reverse(*rank), amount)),
                 }
             }
         }

@@ -1,16 +1,14 @@
 //! Where in each partition's log the verdict's harm lies.
 
 use super::{PartitionAccount, Records, join};
-use crate::harm::{Point, is_of_group};
+use crate::harm::Point;
 use highwater_protocol::{PartitionId, order};
-use highwater_sim::ledger::harms::Kind;
+use highwater_sim::ledger::harms::{Kind, Owner};
 use highwater_sim::{Ledger, Run};
 
 /// A harm that consists of times has no records.
 pub(super) fn enter(point: &Point, run: &Run, ledger: &Ledger, all: &mut [PartitionAccount]) {
     let kind = point.harm.kind;
-    let is_lasting =
-        kind.is_time() || matches!(kind, Kind::Slow | Kind::NeverRead | Kind::Unfinished);
     if matches!(kind, Kind::ReadAndGone | Kind::ReadAborted | Kind::Aborted) {
         for (index, own) in ledger.producers.iter().enumerate() {
             for records in own.runs.iter().filter(|it| kind.selects(run, index, it)) {
@@ -23,12 +21,12 @@ pub(super) fn enter(point: &Point, run: &Run, ledger: &Ledger, all: &mut [Partit
     }
     let divergences = if kind == Kind::Diverged { run.divergences() } else { Vec::new() };
     for (id, own) in (0..).map(PartitionId).zip(all) {
-        if is_of_group(kind) {
+        if kind.owner() == Owner::Group {
             order::sort_by_key(&mut own.groups, |it| {
                 it.group != usize::from(point.harm.parts[0].of)
             });
         }
-        if is_lasting {
+        if kind.is_wait() {
             continue;
         }
         let Some((part, onset)) = point.parts(Some(id)).next() else { continue };

@@ -6,8 +6,8 @@ use crate::run::Ran;
 use highwater_chart::{
     Account, Cover, Extras, Flow, Options, Severity, Sheet, animation, slide_with,
 };
-use highwater_explain::headline::{Tone, Totals};
-use highwater_explain::{Assessment, Synopsis, Why};
+use highwater_explain::headline::Tone;
+use highwater_explain::{Synopsis, Why};
 
 /// `text` is the script that was run, and `compared` what differs from an earlier run.
 pub fn draw(
@@ -19,11 +19,10 @@ pub fn draw(
 ) -> Result<String, Failure> {
     let (Ran { plan, run }, &Options { partition, window, language, width, .. }) = (ran, options);
     let ledger = run.ledger();
-    let account = Account::new(run, &ledger);
-    let partition = account.worst().filter(|_| asked.partition.is_empty()).unwrap_or(partition);
-    let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
     let why = Why::with(run, &ledger);
-    let synopsis = Synopsis::new((text, plan), &why, &assessment, partition, language);
+    let account = Account::with_harms(run, &ledger, why.assessment().harms());
+    let partition = account.worst().filter(|_| asked.partition.is_empty()).unwrap_or(partition);
+    let synopsis = Synopsis::new((text, plan), &why, why.assessment(), partition, language);
     let mut cover = cover(synopsis, asked.title.as_deref());
     compared.into_iter().for_each(|sentence| cover.compare(sentence));
     let sheet = Sheet { width, is_dark: asked.theme == Colours::Dark, language };

@@ -2,7 +2,7 @@
 
 use highwater_protocol::{Acks, Micros, order};
 use highwater_sim::Run;
-use highwater_sim::ledger::harms::{Harm, Kind, Rank};
+use highwater_sim::ledger::harms::{Harms, Kind, Owner};
 use highwater_sim::ledger::{DELAY, Ledger};
 
 use crate::why::each_once;
@@ -14,9 +14,7 @@ pub(crate) struct Scope {
     /// If only one of several topics with records has lost any.
     pub topics: Option<Topics>,
     /// The clients of the harm's own kind that don't have it.
-    pub spared: Vec<(Client, String)>,
-    /// How many partitions the topic of each producer has.
-    pub partitions: Vec<usize>,
+    pub spared: Vec<(Owner, String)>,
     /// Whether a leader or an ISR changed.
     pub has_changes: bool,
 }
@@ -29,46 +27,32 @@ pub(crate) struct Topics {
     pub longer: Option<Micros>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Client {
-    Producer,
-    Consumer,
-    Group,
-}
-
-impl Client {
-    /// Whose harm a kind is, and the other harms that keep such a client from being called spared.
-    fn with(kind: Kind) -> Option<(Client, &'static [Kind])> {
-        use Kind::*;
-        Some(match kind {
-            Duplicated | Reordered => (Client::Producer, &[Duplicated, Reordered, Failed]),
-            Failed | Writes | Slow => (Client::Producer, &[Failed, Writes, Slow, Duplicated]),
-            Missed | Reads => (Client::Consumer, &[Missed, Reads]),
-            Skipped | Repeated => (Client::Group, &[Skipped, Repeated, NeverRead, MemberFailed]),
-            Idle | CommitsStuck | Behind => {
-                (Client::Group, &[Idle, CommitsStuck, Behind, Repeated, NeverRead, MemberFailed])
-            }
-            _ => return None,
-        })
+/// The harms that keep a client from being called spared by this one. Empty if nobody is called so.
+fn related(kind: Kind) -> &'static [Kind] {
+    use Kind::*;
+    match kind {
+        Duplicated | Reordered => &[Duplicated, Reordered, Failed],
+        Failed | Writes | Slow => &[Failed, Writes, Slow, Duplicated],
+        Missed | Reads => &[Missed, Reads],
+        Skipped | Repeated => &[Skipped, Repeated, NeverRead, MemberFailed],
+        Idle | CommitsStuck | Behind => {
+            &[Idle, CommitsStuck, Behind, Repeated, NeverRead, MemberFailed]
+        }
+        _ => &[],
     }
 }
 
 impl Scope {
-    pub(super) fn new(
-        run: &Run,
-        ledger: &Ledger,
-        harms: &[(Rank, Harm)],
-        worst: Option<Kind>,
-    ) -> Scope {
-        let (schedule, history) = (run.schedule(), run.history());
-        let mut own = history.partitions.iter().filter(|own| !history.is_internal(own.partition));
-        let size = |topic| own.clone().filter(|it| it.topic.0 == topic).count();
-        let partitions = schedule.producers.iter().map(|spec| size(spec.topic)).collect();
-        let mut scope = Scope { partitions, ..Scope::default() };
-        scope.has_changes = own.any(|own| own.changes.len() > 1);
+    pub(super) fn new(run: &Run, ledger: &Ledger, harms: &Harms, worst: Option<Kind>) -> Scope {
+        let schedule = run.schedule();
+        let history = run.history();
+        let mut partitions = history.partitions.iter();
+        let has_changes =
+            partitions.any(|it| it.changes.len() > 1 && !history.is_internal(it.partition));
+        let mut scope = Scope { has_changes, ..Scope::default() };
         let parts = |kinds: &[Kind], of: usize| {
-            let own = harms.iter().filter(|(_, harm)| kinds.contains(&harm.kind));
-            let parts = own.flat_map(|(_, harm)| &harm.parts);
+            let own = harms.iter().filter(|harm| kinds.contains(&harm.kind));
+            let parts = own.flat_map(|harm| &harm.parts);
             parts.filter(|part| usize::from(part.of) == of).map(|part| part.amount).sum::<u64>()
         };
         let sending =
@@ -99,18 +83,19 @@ impl Scope {
                 });
             }
         }
-        if let Some((client, kinds)) = worst.and_then(Client::with) {
-            let all: Vec<(usize, &str)> = match client {
-                Client::Producer => sending.map(|it| (it, &*schedule.producers[it].name)).collect(),
-                Client::Consumer => {
+        if let Some(kind) = worst.filter(|kind| !related(*kind).is_empty()) {
+            let all: Vec<(usize, &str)> = match kind.owner() {
+                Owner::Producer => sending.map(|it| (it, &*schedule.producers[it].name)).collect(),
+                Owner::Consumer => {
                     let alone =
                         schedule.consumers.iter().enumerate().filter(|it| it.1.group().is_none());
                     alone.map(|(index, spec)| (index, &*spec.name)).collect()
                 }
-                Client::Group => schedule.groups().map(|(id, name)| (id.0.into(), name)).collect(),
+                Owner::Partition => Vec::new(),
+                Owner::Group => schedule.groups().map(|(id, name)| (id.0.into(), name)).collect(),
             };
-            let spared = all.into_iter().filter(|(of, _)| parts(kinds, *of) == 0);
-            scope.spared = spared.map(|(_, name)| (client, name.to_owned())).collect();
+            let spared = all.into_iter().filter(|(of, _)| parts(related(kind), *of) == 0);
+            scope.spared = spared.map(|(_, name)| (kind.owner(), name.to_owned())).collect();
         }
         scope
     }

@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 
 use highwater_protocol::{Micros, order};
-use highwater_sim::ledger::harms::{Harm, Kind, Part, Rank};
+use highwater_sim::ledger::harms::{Harm, Kind, Owner, Part, Rank, Unit};
 use highwater_sim::{Ledger, Outcome, Run};
 use highwater_words::{Lang, count};
 
@@ -57,7 +57,7 @@ impl Measure {
     }
 
     pub(crate) fn is_time(self) -> bool {
-        !matches!(self, Measure::Harm(kind) if !kind.is_time() && kind != Kind::Slow)
+        !matches!(self, Measure::Harm(kind) if !matches!(kind.unit(), Unit::Outages | Unit::Latency))
     }
 
     /// Times that differ by less than a twentieth, or than a millisecond, are equal.
@@ -109,9 +109,7 @@ fn shares(ledger: &Ledger, harm: &Harm) -> Vec<(Kind, u16, u64)> {
                 .unwrap_or(0),
             _ => sum(parts),
         };
-        let id = parts[0]
-            .partition
-            .filter(|_| matches!(harm.kind, Kind::Leaderless | Kind::Diverged | Kind::Unfinished));
+        let id = parts[0].partition.filter(|_| harm.kind.owner() == Owner::Partition);
         (harm.kind, id.map_or(parts[0].of, |id| id.0), amount)
     };
     each.map(share).collect()
@@ -143,9 +141,9 @@ impl Tally {
     }
 
     pub(crate) fn new(run: &Run, ledger: &Ledger, assessment: &Assessment) -> Tally {
-        let is_stated = |harm: &Harm| assessment.stated().any(|(_, own)| own.kind == harm.kind);
+        let is_stated = |harm: &Harm| assessment.harms.is_stated(harm.kind);
         let (stated, rest): (Vec<&Harm>, Vec<&Harm>) =
-            assessment.harms.iter().map(|(_, harm)| harm).partition(|harm| is_stated(harm));
+            assessment.harms.iter().partition(|harm| is_stated(harm));
         let shares = stated.into_iter().chain(rest).flat_map(|harm| shares(ledger, harm));
         let shares: Vec<(Kind, u16, u64)> = shares.collect();
         let amount = |harm: &Harm| {
@@ -171,18 +169,15 @@ impl Tally {
             .producers
             .iter()
             .map(|own| (Kind::Slow, own.latency.max.0))
-            .filter(|_| assessment.stated().all(|(_, harm)| harm.kind != Kind::Slow));
-        let unstated = assessment
-            .harms
-            .iter()
-            .map(|(_, harm)| (harm.kind, amount(harm)))
-            .chain(slowest)
-            .collect();
+            .filter(|_| assessment.harms.stated().all(|(_, harm)| harm.kind != Kind::Slow));
+        let unstated =
+            assessment.harms.iter().map(|harm| (harm.kind, amount(harm))).chain(slowest).collect();
         let mut lost: Vec<_> = schedule.producers.iter().map(|it| (it.name.clone(), 0)).collect();
-        for (_, harm) in assessment.harms.iter().filter(|(_, harm)| harm.kind == Kind::Lost) {
+        if let Some(harm) = assessment.harms.get(Kind::Lost) {
             harm.parts.iter().for_each(|part| lost[usize::from(part.of)].1 += part.amount);
         }
-        let harms = assessment.stated().map(|(rank, harm)| (*rank, amount(harm), is_open(harm)));
+        let harms =
+            assessment.harms.stated().map(|(rank, harm)| (*rank, amount(harm), is_open(harm)));
         Tally {
             lost,
             clients,

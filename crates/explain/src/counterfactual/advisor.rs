@@ -7,7 +7,8 @@ use super::summary::Opening;
 use super::{
     Advice, Burden, Change, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial, merit,
 };
-use crate::why::{Row, Why};
+use crate::assessment::LastState;
+use crate::why::{Bug, Why};
 use highwater_protocol::order;
 use highwater_scenario::{Plan, compile};
 use highwater_sim::ledger::harms::Kind;
@@ -30,11 +31,16 @@ pub enum Work {
 #[derive(Clone, Debug)]
 pub struct Advisor {
     text: String,
-    schedule: highwater_sim::Schedule,
+    pub(super) schedule: highwater_sim::Schedule,
     advice: Vec<Advice>,
     /// The one ranking of the run: each edit with the harm that it is against.
     pub(super) edits: Vec<(HarmKind, Edit)>,
     pub(super) opening: Option<Opening>,
+    /// The harm that line one names after the first.
+    pub(super) second: Option<HarmKind>,
+    /// The bug behind that harm alone, and the release that fixes it.
+    pub(super) upgrade: Option<(Bug, String)>,
+    pub(super) last_state: LastState,
     /// The harm that is looked at, by its place in `advice`.
     pub(super) current: usize,
     /// What is still to be tried for it, the next one last.
@@ -60,38 +66,41 @@ impl Advisor {
     /// is made anew with other settings, from the run's own seed and the next ones.
     pub fn new(text: &str, plan: &Plan, run: &Run) -> Advisor {
         let ledger = run.ledger();
-        let before = Figures::new(run, &run.outcome(), &ledger);
-        Advisor::from_reasons(text, plan, before, &Why::with(run, &ledger))
+        let why = Why::with(run, &ledger);
+        let before = Figures::assessed(run, &run.outcome(), &ledger, why.assessment());
+        Advisor::from_reasons(text, plan, before, &why)
     }
 
     /// Internal: the same for the run of a verdict.
     #[doc(hidden)]
     pub fn of(text: &str, plan: &Plan, verdict: &crate::Verdict<'_>) -> Advisor {
-        let before = Figures::new(verdict.why().run(), &verdict.outcome, verdict.ledger());
-        Advisor::from_reasons(text, plan, before, verdict.why())
+        let why = verdict.why();
+        let before =
+            Figures::assessed(why.run(), &verdict.outcome, verdict.ledger(), why.assessment());
+        Advisor::from_reasons(text, plan, before, why)
     }
 
     /// The same, if the run's figures and reasons are known.
     pub fn from_reasons(text: &str, plan: &Plan, before: Figures, why: &Why<'_>) -> Advisor {
-        let diagnosis = &why.diagnosis_with_bug();
+        // Trials say which faults and commands to undo.
+        why.causes();
+        let diagnosis = &*why.diagnosis();
         let remedies = Remedies { why, diagnosis, script: Some((text, plan)) };
         let harms = before.harms();
-        let mut kinds: Vec<Kind> = before.tally.shares.iter().map(|own| own.0).collect();
-        kinds.dedup();
-        let lead = diagnosis.of(kinds.first().copied()).next();
-        // A bug that has left different logs goes before the loss beside it, as in the story.
-        if lead.is_some_and(|root| root.kind == Some(Kind::Lost) && root.row > Row::KnownBug) {
-            order::sort_by_key(&mut kinds, |kind| *kind != Kind::Diverged);
-        }
-        let lead = diagnosis.of(kinds.first().copied()).next();
-        let opening = Opening::of(why, diagnosis, lead, plan);
-        if opening == Some(Opening::OnlyTheFailover) {
+        let assessment = &diagnosis.assessment;
+        let second = assessment.second_kind();
+        let mut kinds: Vec<Kind> = diagnosis.harms.iter().map(|harm| harm.kind).collect();
+        order::sort_by_key(&mut kinds, |kind| {
+            let is_first = Some(*kind) == assessment.first_kind();
+            (!is_first, Some(*kind) != second, !assessment.harms.is_stated(*kind))
+        });
+        // A normal wait needs no edit, so its timers come after all others.
+        if diagnosis.normal.is_some_and(|normal| !normal.is_all) {
             kinds.rotate_left(1);
         }
-        // A record twice is worse than a wait for it.
-        if lead.is_some_and(|root| root.kind.is_some_and(Kind::is_time)) {
-            order::sort_by_key(&mut kinds, |kind| *kind != Kind::Duplicated);
-        }
+        let has_own_bug =
+            second == Some(Kind::Diverged) && diagnosis.lead().is_some_and(|it| it.bug.is_none());
+        let bug = diagnosis.causes(second).first().and_then(|it| it.bug).filter(|_| has_own_bug);
         let is_throttled = harms.iter().any(|harm| harm.kind == HarmKind::Throttled);
         let edits = kinds.into_iter().flat_map(|kind| {
             let against = match HarmKind::against(kind) {
@@ -115,7 +124,10 @@ impl Advisor {
             text: text.to_owned(),
             schedule: plan.schedule.clone(),
             edits: edits.collect(),
-            opening,
+            opening: Opening::of(diagnosis, plan),
+            second: second.map(HarmKind::against),
+            upgrade: bug.and_then(|bug| Some((bug, bug.fixed_after(plan.generation)?))),
+            last_state: assessment.last_state.clone(),
             advice: harms.into_iter().map(advice).collect(),
             current: 0,
             waiting: Vec::new(),
@@ -147,6 +159,8 @@ impl Advisor {
             advice: self.advice.clone(),
             edits: self.edits.clone(),
             opening: self.opening.clone(),
+            upgrade: self.upgrade.clone(),
+            last_state: self.last_state.clone(),
             current: self.advice.len(),
             text: String::new(),
             schedule: self.schedule.clone(),

@@ -118,6 +118,12 @@ impl Change {
         }
     }
 
+    /// Whether it gives a topic Kafka's usual durability: a minimum of two in three replicas.
+    pub(super) fn is_usual(&self, schedule: &Schedule) -> bool {
+        let Change::MinInsyncReplicas { topic, value: 2 } = self else { return false };
+        topic_named(schedule, topic).is_some_and(|topic| topic.replication_factor() == 3)
+    }
+
     /// What it costs in ways that a run doesn't show, if its burden doesn't say that.
     pub(super) fn cost(&self, texts: &AdviceTexts) -> Option<&'static str> {
         if let Change::Measure(measure) = self {

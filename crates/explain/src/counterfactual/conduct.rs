@@ -29,6 +29,9 @@ pub(super) enum Conduct {
     RepairBroker(Who),
     MakeRoom(Who),
     RepairLink,
+    RestoreZooKeeper,
+    /// Brokers are stopped only when a reassignment has finished.
+    AfterMove,
     FasterLink,
     SeparatePower,
     BringBack(Who, Time),
@@ -66,7 +69,8 @@ impl Rewrite {
             CurePauses(node) | RepairDisk(node) | RepairBroker(node) | MakeRoom(node) => {
                 ("repair", node[Lang::En as usize].clone())
             }
-            RepairLink | FasterLink => ("repair", "link".to_owned()),
+            RepairLink | RestoreZooKeeper | FasterLink => ("repair", "link".to_owned()),
+            AfterMove => ("stop", String::new()),
             SeparatePower => ("power-loss", String::new()),
             BringBack(node, _) | RestartProducer(node) => {
                 ("start", node[Lang::En as usize].clone())
@@ -84,6 +88,8 @@ impl Rewrite {
             Conduct::RepairBroker(node) => t.repair_broker(&node[lang as usize]),
             Conduct::MakeRoom(node) => t.make_room(&node[lang as usize]),
             Conduct::RepairLink => t.repair_link.to_owned(),
+            Conduct::RestoreZooKeeper => t.restore_zookeeper.to_owned(),
+            Conduct::AfterMove => t.after_move.to_owned(),
             Conduct::FasterLink => t.faster_link.to_owned(),
             Conduct::SeparatePower => t.separate_power.to_owned(),
             Conduct::BringBack(node, at) => t.bring_back(&node[lang as usize], &short_instant(*at)),
@@ -99,7 +105,7 @@ impl Rewrite {
 
     pub(super) fn burden(&self) -> Burden {
         match self.conduct {
-            Conduct::Postpone(..) | Conduct::Avoid(_) => Burden::Nothing,
+            Conduct::Postpone(..) | Conduct::AfterMove | Conduct::Avoid(_) => Burden::Nothing,
             Conduct::SeparatePower => Burden::Machines,
             _ => Burden::Timing,
         }

@@ -1,14 +1,13 @@
 //! What a run came to, as programs read it. Every amount of a harm comes from the ledger's harms.
 
 use super::{Harm, HarmKind};
-use crate::contrast::{Measure, Summary, Tally};
+use crate::Assessment;
+use crate::contrast::{Measure, Tally};
 use crate::deprecated::patience;
-use crate::standing::owner_at;
-use crate::throttled;
 use crate::why::each_once;
 use highwater_protocol::{Micros, PartitionId};
 use highwater_sim::history::{GroupHistory, GroupPartition};
-use highwater_sim::ledger::harms::Kind;
+use highwater_sim::ledger::harms::{Kind, Throttled, owner_at};
 use highwater_sim::ledger::{DELAY, Ledger, RecordRun};
 use highwater_sim::{ActionTarget, Outcome, Run};
 
@@ -100,7 +99,18 @@ impl Figures {
     }
 
     pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Figures {
-        let tally = Summary::new(run, outcome, ledger).tally;
+        Figures::assessed(run, outcome, ledger, &Assessment::of(run, ledger))
+    }
+
+    /// Internal: the same for a run that has been assessed.
+    #[doc(hidden)]
+    pub fn assessed(
+        run: &Run,
+        outcome: &Outcome,
+        ledger: &Ledger,
+        assessment: &Assessment,
+    ) -> Figures {
+        let tally = Tally::new(run, ledger, assessment);
         let each = outcome.producers.iter().zip(&ledger.producers);
         let producers = each.enumerate().map(|(index, (outcome, own))| {
             let share = |kind| tally.share(kind, index as u16);
@@ -156,10 +166,7 @@ impl Figures {
         #[expect(deprecated)]
         Figures {
             tally,
-            throttled: throttled::Throttled::all(run)
-                .iter()
-                .map(|it| (it.partition, it.behind))
-                .collect(),
+            throttled: Throttled::all(run).iter().map(|it| (it.partition, it.behind)).collect(),
             patience: patience(run.schedule()),
             producers,
             partitions: partitions.collect(),

@@ -1,7 +1,8 @@
 //! Whether a change is worth it.
 
-use super::{Advice, Figures, GroupPrice, Harm, HarmKind, Helps, Price, Trial};
+use super::{Advice, Figures, GroupPrice, Harm, Helps, Price, Trial};
 use highwater_protocol::Micros;
+use highwater_sim::ledger::harms::{Aspect, Kind};
 
 /// An outage that grows by less than this is a trade-off, not a new harm.
 const NOTICED: Micros = Micros::from_secs(2);
@@ -20,32 +21,23 @@ pub(super) fn helps(harm: Harm, before: &Figures, after: &Figures) -> Helps {
 /// Whether a change against `harm` does more harm than good. Writes may stop for a while to save
 /// records, but not to save time or a repeat.
 pub(super) fn makes_worse(harm: Harm, before: &Figures, after: &Figures) -> bool {
-    let (price, of_groups) = (Price::new(harm, before, after), GroupPrice::new(before, after));
+    let price = Price::new(harm, before, after);
+    let of_groups = GroupPrice::new(before, after);
     let waited = |it: &Figures| it.sum(|own| own.waited.0);
-    if harm.kind == HarmKind::WrittenAgain {
-        let missing = |it: &Figures| it.amount(Harm { kind: HarmKind::Unwritten, ..harm });
+    if harm.ledger_kind() == Kind::WrittenAgain {
+        let missing = |it: &Figures| it.amount(Harm::new(Kind::Unwritten, harm.of));
         return price.lost + of_groups.skipped > 0
             || missing(after) > missing(before)
             || delivered(after) < delivered(before) / 2;
     }
-    if matches!(
-        harm.kind,
-        HarmKind::Lost
-            | HarmKind::AtRisk
-            | HarmKind::Skipped
-            | HarmKind::Misdecided
-            | HarmKind::Missed
-            | HarmKind::Diverged
-    ) {
+    if harm.ledger_kind().is_grave() && harm.ledger_kind() != Kind::Unwritten {
         let left = after.left(harm, before);
         let saved = before.amount(harm).saturating_sub(left);
-        let is_lost_elsewhere = harm.kind == HarmKind::Skipped && price.lost >= saved.max(1);
+        let is_lost_elsewhere = harm.ledger_kind() == Kind::Skipped && price.lost >= saved.max(1);
         return is_lost_elsewhere || delivered(after) < delivered(before) / 10;
     }
     // A record twice, or out of order, is worse than a wait for it.
-    let may_wait = harm.kind == HarmKind::Failed
-        || harm.kind == HarmKind::Duplicated
-        || harm.kind == HarmKind::Reordered;
+    let may_wait = matches!(harm.ledger_kind(), Kind::Failed | Kind::Duplicated | Kind::Reordered);
     let longer = waited(after).saturating_sub(waited(before));
     price.lost + of_groups.skipped > 0
         || delivered(after) < delivered(before) - delivered(before) / 10
@@ -60,6 +52,11 @@ fn delivered(figures: &Figures) -> u64 {
     kept.saturating_sub(figures.sum(|own| own.aborted) + copies)
 }
 
+/// Whether a harm is about what became of records, not about getting them in or out.
+fn is_of_data(kind: Kind) -> bool {
+    !kind.is_wait() && kind.aspect() != Aspect::Writes
+}
+
 impl Trial {
     /// Whether it leaves less than a tenth of a harm.
     pub(super) fn nearly_ends(&self, harm: Harm, before: &Figures) -> bool {
@@ -70,11 +67,11 @@ impl Trial {
     /// Whether it ends the harm, or all but a rest of one that takes no records for good.
     pub(super) fn cures(&self, advice: &Advice) -> bool {
         // An outage counts as cured if no write fails in it any more.
-        let failed = (advice.harm.kind == HarmKind::Waited)
-            .then_some(Harm { kind: HarmKind::Failed, ..advice.harm });
+        let failed = (advice.harm.ledger_kind() == Kind::Writes)
+            .then_some(Harm::new(Kind::Failed, advice.harm.of));
         self.helps == Helps::Fully
             || self.helps == Helps::Partly
-                && !advice.harm.kind.is_of_data()
+                && !is_of_data(advice.harm.ledger_kind())
                 && failed
                     .into_iter()
                     .chain([advice.harm])

@@ -1,8 +1,9 @@
 //! What a change would have cost.
 
-use super::{Advice, Figures, GroupFigures, Harm, HarmKind, ProducerFigures, Trial};
+use super::{Advice, Figures, GroupFigures, Harm, ProducerFigures, Trial};
 use highwater_protocol::Micros;
 use highwater_sim::ledger::DELAY;
+use highwater_sim::ledger::harms::Owner;
 
 /// What was worse with a change than without; zero where it was not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -108,10 +109,7 @@ fn concerned<'a>(
     after: &'a Figures,
 ) -> impl Iterator<Item = (&'a ProducerFigures, &'a ProducerFigures)> {
     let each = before.producers.iter().zip(&after.producers).enumerate();
-    let is_of_any =
-        matches!(harm.kind, HarmKind::Leaderless | HarmKind::Unread | HarmKind::Throttled)
-            || matches!(harm.kind, HarmKind::Missed | HarmKind::Diverged | HarmKind::Unfinished)
-            || harm.kind.is_of_group();
+    let is_of_any = harm.ledger_kind().owner() != Owner::Producer;
     each.filter(move |(index, _)| is_of_any || *index == usize::from(harm.of)).map(|(_, pair)| pair)
 }
 

@@ -31,12 +31,14 @@ pub struct ProvedSetting {
 /// Internal: for each of these kinds of harm.
 #[doc(hidden)]
 pub fn proved_settings(why: &Why<'_>, kinds: &[Kind]) -> Vec<ProvedSetting> {
-    let harms: Vec<Harm> = why.harms().filter(|own| kinds.contains(&own.kind)).cloned().collect();
+    let harms: Vec<Harm> =
+        why.assessment().harms.iter().filter(|own| kinds.contains(&own.kind)).cloned().collect();
     if harms.is_empty() {
         return Vec::new();
     }
-    let (diagnosis, mut all) = (&why.diagnosis(), Vec::<ProvedSetting>::new());
-    let mut runner = Runner::new(why.run(), None, &harms, crate::harms::of);
+    let diagnosis = &*why.diagnosis();
+    let mut all = Vec::<ProvedSetting>::new();
+    let mut runner = Runner::new(why.run(), None, &harms);
     for &Harm { kind, .. } in &harms {
         // Records that are at risk instead of lost, or the reverse, have not been saved.
         let of = |harms: &[Harm]| match kind {

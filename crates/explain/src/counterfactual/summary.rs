@@ -5,27 +5,26 @@ use std::cmp::Ordering;
 use highwater_protocol::Micros;
 use highwater_scenario::Plan;
 use highwater_sim::ledger::harms::Kind;
-use highwater_words::{remedy, texts};
+use highwater_words::{Lang, remedy, texts};
 
 use super::writer::alike;
 use super::{
     Advice, AdviceWriter, Advisor, Burden, Change, Figures, HarmKind, Helps, Measure, Trial,
 };
 use crate::contrast::Measure as Row;
+use crate::diagnosis::{Diagnosis, Normal, NormalWait, Rule};
 use crate::message::figures::rough_duration;
 use crate::message::{capital, join};
-use crate::why::{Bug, Diagnosis, Root, Why};
+use crate::why::Bug;
 
-/// So many edits are listed against the worst harm, and so many in all.
-const OF_WORST_MAX: usize = 3;
+/// So many edits are listed against the first harm, and so many in all.
+const OF_FIRST_MAX: usize = 3;
 const EDITS_MAX: usize = 4;
 
 /// What comes before any edit.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Opening {
-    NormalFailover,
-    /// The worst harm is a normal failover, and there are others.
-    OnlyTheFailover,
+    Normal(Normal),
     Fencing,
     NoReleaseYet,
     AbortByHand,
@@ -34,23 +33,14 @@ pub(super) enum Opening {
 }
 
 impl Opening {
-    pub(super) fn of(
-        why: &Why<'_>,
-        diagnosis: &Diagnosis,
-        lead: Option<&Root>,
-        plan: &Plan,
-    ) -> Option<Opening> {
-        let root = lead?;
-        let obstacle = root.wait.as_ref().filter(|_| root.kind.is_some_and(Kind::is_time));
-        match (root.row, root.bug) {
-            _ if why.is_normal_failover(diagnosis) => Some(Opening::NormalFailover),
-            _ if obstacle.is_some_and(|own| why.is_normal(&own.0)) => {
-                Some(Opening::OnlyTheFailover)
-            }
-            (_, Some(bug)) if bug.is_open() => Some(Opening::NoReleaseYet),
-            (_, Some(bug)) => Some(Opening::Fixed(bug, bug.fixed_after(plan.generation)?)),
-            (crate::why::Row::TakenOver, _) => Some(Opening::Fencing),
-            (crate::why::Row::LostMarker, _) => Some(Opening::AbortByHand),
+    pub(super) fn of(diagnosis: &Diagnosis, plan: &Plan) -> Option<Opening> {
+        let lead = diagnosis.lead().filter(|lead| lead.kind.is_some())?;
+        match (diagnosis.normal, lead.rule, lead.bug) {
+            (Some(normal), ..) => Some(Opening::Normal(normal)),
+            (.., Some(bug)) if bug.is_open() => Some(Opening::NoReleaseYet),
+            (.., Some(bug)) => Some(Opening::Fixed(bug, bug.fixed_after(plan.generation)?)),
+            (_, Rule::TakenOver, _) => Some(Opening::Fencing),
+            (_, Rule::LostMarker, _) => Some(Opening::AbortByHand),
             _ => None,
         }
     }
@@ -66,66 +56,81 @@ impl Advisor {
         tried.max_by_key(|(advice, trial)| (trial.helps != Helps::Not, advice.amount))
     }
 
+    /// Whether a trial may lead: it weakens nothing, or only down to Kafka's usual setting.
+    fn may_lead(&self, trial: &Trial) -> bool {
+        !trial.weakens_durability || trial.changes[0].is_usual(&self.schedule)
+    }
+
     /// Internal: whether the first piece of advice can no longer change.
     #[doc(hidden)]
     pub fn knows_first(&self) -> bool {
         let is_done = |kind| self.advice()[self.current..].iter().all(|it| it.harm.kind != kind);
         // `None` for an edit that can't be the first.
         let is_first = |(kind, edit): &(HarmKind, Vec<Change>)| match self.trial_of(*kind, edit) {
-            Some((_, trial)) if trial.weakens_durability => None,
+            Some((_, trial)) if !self.may_lead(trial) => None,
             Some((_, trial)) if trial.helps != Helps::Not => Some(true),
             _ if is_done(*kind) => None,
             // No other client has this harm.
             Some(_) if self.advice().iter().filter(|it| it.harm.kind == *kind).count() == 1 => None,
             _ => Some(false),
         };
-        let worst = self.edits.first().map(|own| own.0);
-        let mut own = self.edits.iter().take_while(|own| Some(own.0) == worst);
-        matches!(
-            self.opening,
-            Some(Opening::NormalFailover | Opening::Fencing | Opening::AbortByHand)
-        ) || own.find_map(is_first) == Some(true)
-            || self.current >= self.advice().len()
+        let is_known = |kind: HarmKind| {
+            self.edits.iter().filter(|edit| edit.0 == kind).find_map(is_first) == Some(true)
+        };
+        let needs_no_edit = self.is_only_normal()
+            || matches!(self.opening, Some(Opening::Fencing | Opening::AbortByHand));
+        let has_first = needs_no_edit || self.edits.first().is_some_and(|edit| is_known(edit.0));
+        has_first && self.second.is_none_or(is_known) || self.current >= self.advice().len()
+    }
+
+    /// Whether nothing went wrong but waits that Kafka is meant to have.
+    fn is_only_normal(&self) -> bool {
+        matches!(self.opening, Some(Opening::Normal(Normal { is_all: true, .. })))
     }
 
     /// Internal: whether nothing should be changed.
     #[doc(hidden)]
     pub fn is_normal(&self) -> bool {
-        self.opening == Some(Opening::NormalFailover)
+        self.is_only_normal() && self.last_state.is_well()
+    }
+
+    fn is_of_first(&self, advice: &Advice) -> bool {
+        self.advice().first().is_some_and(|first| first.harm.kind == advice.harm.kind)
     }
 
     /// Internal: the edits to advise. Trials only drop those that don't reduce their harm.
     #[doc(hidden)]
     pub fn recommended(&self) -> Vec<(&Advice, &Trial)> {
-        let worst = self.advice().first();
         let singles = self.edits.iter().filter_map(|(kind, edit)| self.trial_of(*kind, edit));
-        let pair = worst.and_then(|advice| Some((advice, advice.pairs.first()?)));
-        let mut all: Vec<(&Advice, &Trial)> =
-            singles.filter(|it| it.1.helps != Helps::Not).collect();
-        let is_of_worst =
-            |advice: &Advice| worst.is_some_and(|it| it.harm.kind == advice.harm.kind);
-        if !all.iter().any(|(advice, trial)| is_of_worst(advice) && !trial.weakens_durability) {
+        let mut all = Vec::from_iter(singles.filter(|(_, trial)| trial.helps != Helps::Not));
+        if !all.iter().any(|(advice, trial)| self.is_of_first(advice) && self.may_lead(trial)) {
+            let pair = self.advice().first().and_then(|first| Some((first, first.pairs.first()?)));
             all.splice(..0, pair);
         }
-        // After a normal failover, only a timer is worth a thought.
-        let is_timer = |trial: &Trial| !matches!(trial.changes[0], Change::Measure(_));
-        all.retain(|(_, trial)| !self.is_normal() || is_timer(trial) && !trial.weakens_durability);
-        let (weaker, safe): (Vec<_>, Vec<_>) =
-            all.into_iter().partition(|it| it.1.weakens_durability);
+        // After a normal wait, only a timer is worth a thought.
+        let is_timer = |trial: &Trial| {
+            !matches!(trial.changes[0], Change::Measure(_)) && !trial.weakens_durability
+        };
+        all.retain(|(_, trial)| !self.is_only_normal() || is_timer(trial));
+        highwater_protocol::order::sort_by_key(&mut all, |(_, trial)| !self.may_lead(trial));
         let mut listed: Vec<(&Advice, &Trial)> = Vec::new();
-        for (advice, trial) in safe.into_iter().chain(weaker) {
-            let same_kind = listed.iter().filter(|it| it.0.harm.kind == advice.harm.kind).count();
-            let is_ended = listed.iter().any(|it| it.1.nearly_ends(advice.harm, &advice.before));
-            let has_room = match is_of_worst(advice) && !trial.weakens_durability {
-                true => same_kind < OF_WORST_MAX,
+        // Line one names the second harm, so it gets its own edit even if another one ends it too.
+        let mut second = self.second;
+        for (advice, trial) in all {
+            let kind = advice.harm.kind;
+            let is_second = second.take_if(|second| *second == kind).is_some();
+            let same_kind = listed.iter().filter(|(other, _)| other.harm.kind == kind).count();
+            let is_ended = listed.iter().any(|(_, it)| it.nearly_ends(advice.harm, &advice.before));
+            let has_room = match (self.is_of_first(advice), self.may_lead(trial)) {
+                (true, true) => same_kind < OF_FIRST_MAX,
                 // Those who have no more machines need to know the other way, and its risk.
-                false if is_of_worst(advice) => {
-                    !is_ended || listed.iter().all(|it| it.1.burden == Burden::Machines)
+                (true, false) => {
+                    !is_ended || listed.iter().all(|(_, it)| it.burden == Burden::Machines)
                 }
-                false => !is_ended && same_kind == 0,
+                (false, may_lead) => same_kind == 0 && (!is_ended || may_lead && is_second),
             };
             let is_new =
-                listed.iter().all(|it| !it.1.changes[0].is_of_same_setting(&trial.changes[0]));
+                listed.iter().all(|(_, it)| !it.changes[0].is_of_same_setting(&trial.changes[0]));
             if has_room && is_new && listed.len() < EDITS_MAX {
                 listed.push((advice, trial));
             }
@@ -139,67 +144,94 @@ impl Advisor {
         self.recommended()
             .into_iter()
             .next()
-            .filter(|(advice, trial)| !self.is_normal() && advice.is_fixed_by(trial))
+            .filter(|(advice, trial)| !self.is_only_normal() && advice.is_fixed_by(trial))
     }
 
-    /// Internal: the short advice, one piece a line. Empty if the run has nothing to advise on.
+    /// Internal: the short advice, one piece a line. The first line is about the harms of line one.
+    /// Empty if the run has nothing to advise on.
     #[doc(hidden)]
     pub fn summary(&self, writer: &AdviceWriter<'_>) -> Vec<String> {
-        let (t, listed) = (remedy(writer.lang), self.recommended());
-        let mut lines: Vec<String> = listed
-            .iter()
-            .map(|(advice, trial)| writer.piece(self.advice(), advice, trial))
-            .collect();
-        let worst = self.advice().first();
-        let helps_worst = |trial: &Trial| worst.is_some_and(|own| trial.has_effect(own));
-        let is_helped = listed.iter().any(|(advice, trial)| {
-            let is_of_worst = worst.is_some_and(|own| own.harm.kind == advice.harm.kind);
-            !trial.weakens_durability
-                && (is_of_worst || helps_worst(trial) || advice.harm.kind == HarmKind::Diverged)
+        let mut listed = self.recommended();
+        let piece = |(advice, trial): (&Advice, &Trial)| writer.piece(self.advice(), advice, trial);
+        let (opening, has_edit) = self.opening_line(&listed, writer.lang);
+        let edit = has_edit.then(|| listed.remove(0));
+        let is_second = |(advice, trial): &(&Advice, &Trial)| {
+            Some(advice.harm.kind) == self.second && self.may_lead(trial)
+        };
+        let second = listed.iter().position(is_second).map(|place| listed.remove(place));
+        let upgrade = self.upgrade.as_ref().filter(|_| second.is_none()).map(|(bug, release)| {
+            let t = remedy(writer.lang);
+            t.for_divergence(&t.upgrade(release, bug.issue()))
         });
-        let is_safe = listed.first().is_some_and(|it| !it.1.weakens_durability);
-        let kind = |advice: &Advice| advice.harm.kind;
-        let is_timer_of_worst = listed.first().map(|it| kind(it.0)) == worst.map(kind);
-        let is_fix = |trial: &Trial| {
-            let first = self.edits.first().map(|own| &own.1);
-            !trial.weakens_durability && first == Some(&trial.changes)
-        };
-        let opening = match &self.opening {
-            Some(Opening::NormalFailover) => t.normal.to_owned(),
-            Some(Opening::OnlyTheFailover) if is_safe && !is_timer_of_worst => {
-                join(t.failover_itself, &lines.remove(0))
+        let has_no_edit = matches!(self.opening, Some(Opening::Normal(_))) && !has_edit;
+        let mut repair = self.last_state.advice(writer.lang);
+        let at_once = repair.take_if(|_| has_no_edit || self.advice().is_empty());
+        let first = opening
+            .into_iter()
+            .chain(edit.into_iter().chain(second).map(piece))
+            .chain(upgrade)
+            .chain(at_once);
+        let first = first.reduce(|all, next| join(&all, &next));
+        first.into_iter().chain(listed.into_iter().map(piece)).chain(repair).collect()
+    }
+
+    /// What the first line begins with, and whether the first edit belongs to that line.
+    fn opening_line(&self, listed: &[(&Advice, &Trial)], lang: Lang) -> (Option<String>, bool) {
+        let t = remedy(lang);
+        let Some(first) = self.advice().first() else { return (None, false) };
+        let leading = listed.first().filter(|(_, trial)| self.may_lead(trial));
+        let is_helped = leading
+            .is_some_and(|(advice, trial)| self.is_of_first(advice) || trial.has_effect(first));
+        let is_the_fix = leading.is_some_and(|(_, trial)| {
+            self.edits.first().is_some_and(|edit| edit.1 == trial.changes)
+        });
+        let (opening, has_edit) = match &self.opening {
+            Some(Opening::Normal(normal)) if self.is_normal() => match normal.wait {
+                NormalWait::Failover => (t.normal, false),
+                NormalWait::DroppedFollower => (t.normal_follower, false),
+                NormalWait::Rebalance => (t.normal_group, false),
+                NormalWait::StaticRestart => (t.normal_deploy, false),
+            },
+            Some(Opening::Normal(normal)) => {
+                let text = if normal.wait == NormalWait::Failover {
+                    t.failover_itself
+                } else {
+                    t.wait_itself
+                };
+                (
+                    text,
+                    leading.is_some_and(|(advice, _)| !self.is_of_first(advice) && !normal.is_all),
+                )
             }
-            Some(Opening::OnlyTheFailover) => t.failover_itself.to_owned(),
-            Some(Opening::Fencing) => t.fencing.to_owned(),
-            Some(Opening::AbortByHand) => t.abort_by_hand.to_owned(),
-            Some(Opening::Fixed(..)) if listed.first().is_some_and(|it| is_fix(it.1)) => {
-                return lines;
-            }
+            Some(Opening::Fencing) => (t.fencing, false),
+            Some(Opening::AbortByHand) => (t.abort_by_hand, false),
+            Some(Opening::Fixed(..)) if is_the_fix => return (None, true),
             Some(Opening::Fixed(bug, release)) => {
-                capital(t.upgrade(release, bug.issue()) + texts(writer.lang).why.full_stop)
+                let upgrade = t.upgrade(release, bug.issue()) + texts(lang).why.full_stop;
+                return (Some(capital(upgrade)), false);
             }
-            Some(Opening::NoReleaseYet) if is_helped => join(t.no_release, &lines.remove(0)),
-            Some(Opening::NoReleaseYet) => t.no_release.to_owned(),
-            None if is_helped || worst.is_none() => return lines,
-            None if listed.iter().any(|it| helps_worst(it.1)) => t.nothing_safe.to_owned(),
-            None if is_safe => t.only_others.to_owned(),
-            None if worst.is_some_and(|own| own.singles.is_empty()) => {
-                texts(writer.lang).advice.nothing_to_try.to_owned()
+            Some(Opening::NoReleaseYet) => (t.no_release, is_helped),
+            None if is_helped => return (None, true),
+            None if listed.iter().any(|(advice, _)| self.is_of_first(advice)) => {
+                (t.nothing_safe, false)
             }
-            None => texts(writer.lang).advice.none_helps.to_owned(),
+            None if leading.is_some() => (t.only_others, false),
+            None if first.singles.is_empty() => (texts(lang).advice.nothing_to_try, false),
+            None => (texts(lang).advice.none_helps, false),
         };
-        lines.insert(0, opening);
-        lines
+        (Some(opening.to_owned()), has_edit)
     }
 }
 
 impl AdviceWriter<'_> {
     /// What to do, what that achieves, and its price.
     fn piece(&self, all: &[Advice], advice: &Advice, trial: &Trial) -> String {
-        let (t, words) = (remedy(self.lang), texts(self.lang));
+        let t = remedy(self.lang);
+        let words = texts(self.lang);
         let what = capital(self.order(&trial.changes) + words.why.full_stop);
         let Some(after) = &trial.figures else { return what };
-        let (kind, gain) = (advice.harm.kind, self.gain(all, advice, trial, after));
+        let kind = advice.harm.ledger_kind();
+        let gain = self.gain(all, advice, trial, after);
         let effect = match self.loss(&advice.before, after, kind) {
             Some(price) => t.but(&gain, &price),
             None => gain,
@@ -219,28 +251,40 @@ impl AdviceWriter<'_> {
 
     /// Changes as what to do.
     fn order(&self, changes: &[Change]) -> String {
-        let (t, list) = (remedy(self.lang), texts(self.lang).advice.effect_also);
+        let t = remedy(self.lang);
+        let list = texts(self.lang).advice.effect_also;
         let is_implied = |change: &Change| matches!(change, Change::Measure(Measure::LeaveOut(_)));
         let each =
             alike(changes).enumerate().filter(|(place, same)| *place == 0 || !is_implied(&same[0]));
-        let each = each.map(|(_, same)| match (&same[0], same[0].conduct(self.lang)) {
-            (_, Some(conduct)) => conduct,
-            (Change::Retries { .. }, _) => t.allow_retries.to_owned(),
-            (Change::ReplicationFactor { topic, factor, .. }, _) => {
-                t.replicas(topic, &factor.to_string())
+        let mut orders = Vec::new();
+        // Plain settings share one verb.
+        let mut settings: Vec<Change> = Vec::new();
+        for (_, same) in each {
+            let order = same[0].conduct(self.lang).or_else(|| match &same[0] {
+                Change::ReplicationFactor { topic, factor, .. } => {
+                    Some(t.replicas(topic, &factor.to_string()))
+                }
+                Change::EligibleLeaderReplicas { on: true } => Some(t.eligible_replicas.to_owned()),
+                Change::Setting { key: "rewind", .. } => Some(t.rewind.to_owned()),
+                Change::Setting { key: "commit", .. } => {
+                    Some(t.commit_after(&self.joined(same, list)))
+                }
+                _ => None,
+            });
+            match order {
+                Some(order) => orders.push(order),
+                None => settings.extend_from_slice(same),
             }
-            (Change::EligibleLeaderReplicas { on: true }, _) => t.eligible_replicas.to_owned(),
-            (Change::Setting { key: "rewind", .. }, _) => t.rewind.to_owned(),
-            (Change::Setting { key: "commit", .. }, _) => t.commit_after(&self.joined(same, list)),
-            _ => t.set(&self.joined(same, list)),
-        });
-        let text = each.reduce(|all, next| t.and(&all, &next)).unwrap_or_default();
+        }
+        orders.extend((!settings.is_empty()).then(|| t.set(&self.joined(&settings, list))));
+        let text = orders.into_iter().reduce(|all, next| t.and(&all, &next)).unwrap_or_default();
         if changes[1..].iter().any(is_implied) { t.throughout(&text) } else { text }
     }
 
     /// For all clients that have the harm.
     fn gain(&self, all: &[Advice], advice: &Advice, trial: &Trial, after: &Figures) -> String {
-        let (t, harm) = (remedy(self.lang), advice.harm);
+        let t = remedy(self.lang);
+        let harm = advice.harm;
         let same = || all.iter().filter(|own| own.harm.kind == harm.kind);
         let whole = |each: Vec<u64>| match harm.kind.is_time() {
             true => each.into_iter().max().unwrap_or(0),
@@ -252,30 +296,31 @@ impl AdviceWriter<'_> {
         if is_of_one {
             (before, left) = (advice.amount, after.left(harm, &advice.before));
         }
-        let text = match harm.kind {
+        let text = match harm.ledger_kind() {
             _ if left > 0 || is_of_one => t.reduces(
-                self.name(harm.kind, before > advice.before.tally.amount(Row::Harm(Kind::Failed))),
+                self.name(
+                    harm.ledger_kind(),
+                    before > advice.before.tally.amount(Row::Harm(Kind::Failed)),
+                ),
                 &self.amount(harm, before),
                 &self.amount(harm, left),
             ),
-            HarmKind::Lost => t.none_lost.to_owned(),
-            HarmKind::Failed => t.none_fails.to_owned(),
-            HarmKind::Diverged => t.logs_agree.to_owned(),
-            HarmKind::Waited => t.writes_go_on.to_owned(),
-            HarmKind::Unread | HarmKind::Idle | HarmKind::NeverRead => t.reads_go_on.to_owned(),
-            HarmKind::Skipped | HarmKind::Missed => t.none_skipped.to_owned(),
-            HarmKind::Repeated | HarmKind::WrittenAgain | HarmKind::Duplicated => {
-                t.none_twice.to_owned()
-            }
-            HarmKind::Unfinished | HarmKind::Throttled => t.finishes.to_owned(),
-            HarmKind::Reordered | HarmKind::ProcessedOutOfOrder => t.in_order.to_owned(),
-            HarmKind::CommitsStuck => t.commits_go_on.to_owned(),
-            HarmKind::Leaderless => t.has_leader.to_owned(),
-            HarmKind::Behind => t.keeps_up.to_owned(),
-            HarmKind::ReadAborted => t.none_aborted_read.to_owned(),
-            HarmKind::Misdecided => t.ends_as_decided.to_owned(),
-            HarmKind::Aborted | HarmKind::ProducerFailed => t.goes_through.to_owned(),
-            HarmKind::Unwritten => t.none_missing.to_owned(),
+            Kind::Lost => t.none_lost.to_owned(),
+            Kind::Failed => t.none_fails.to_owned(),
+            Kind::Diverged => t.logs_agree.to_owned(),
+            Kind::Writes => t.writes_go_on.to_owned(),
+            Kind::Reads | Kind::Idle | Kind::NeverRead => t.reads_go_on.to_owned(),
+            Kind::Skipped | Kind::Missed => t.none_skipped.to_owned(),
+            Kind::Repeated | Kind::WrittenAgain | Kind::Duplicated => t.none_twice.to_owned(),
+            Kind::Unfinished => t.finishes.to_owned(),
+            Kind::Reordered | Kind::ProcessedOutOfOrder => t.in_order.to_owned(),
+            Kind::CommitsStuck => t.commits_go_on.to_owned(),
+            Kind::Leaderless => t.has_leader.to_owned(),
+            Kind::Behind => t.keeps_up.to_owned(),
+            Kind::ReadAborted => t.none_aborted_read.to_owned(),
+            Kind::Exposed => t.ends_as_decided.to_owned(),
+            Kind::Aborted | Kind::ProducerFailed => t.goes_through.to_owned(),
+            Kind::Unwritten => t.none_missing.to_owned(),
             _ => t.prevents.to_owned(),
         };
         match (is_of_one, left == 0 && trial.helps == Helps::Partly) {
@@ -286,24 +331,24 @@ impl AdviceWriter<'_> {
     }
 
     /// The released figure of failed writes includes those that have no response yet.
-    fn name(&self, kind: HarmKind, has_pending: bool) -> &'static str {
+    fn name(&self, kind: Kind, has_pending: bool) -> &'static str {
         let t = remedy(self.lang);
         match kind {
-            HarmKind::Lost => t.the_loss,
-            HarmKind::Failed if has_pending => t.the_unanswered,
-            HarmKind::Failed => t.the_failures,
-            HarmKind::Waited => t.the_wait,
-            HarmKind::Unread | HarmKind::Idle => t.the_wait_of_reads,
-            HarmKind::CommitsStuck => t.the_wait_of_commits,
-            HarmKind::Leaderless => t.the_wait_for_a_leader,
-            HarmKind::Skipped | HarmKind::Missed => t.the_skips,
-            HarmKind::Repeated | HarmKind::WrittenAgain | HarmKind::Duplicated => t.the_repeats,
+            Kind::Lost => t.the_loss,
+            Kind::Failed if has_pending => t.the_unanswered,
+            Kind::Failed => t.the_failures,
+            Kind::Writes => t.the_wait,
+            Kind::Reads | Kind::Idle => t.the_wait_of_reads,
+            Kind::CommitsStuck => t.the_wait_of_commits,
+            Kind::Leaderless => t.the_wait_for_a_leader,
+            Kind::Skipped | Kind::Missed => t.the_skips,
+            Kind::Repeated | Kind::WrittenAgain | Kind::Duplicated => t.the_repeats,
             _ => t.the_records,
         }
     }
 
     /// The worst of what gets worse.
-    fn loss(&self, before: &Figures, after: &Figures, kind: HarmKind) -> Option<String> {
+    fn loss(&self, before: &Figures, after: &Figures, kind: Kind) -> Option<String> {
         let t = remedy(self.lang);
         let (row, client, [old, new]) =
             before.tally.worst_change(&after.tally, Ordering::Greater)?;
@@ -316,8 +361,12 @@ impl AdviceWriter<'_> {
             (Row::Harm(Kind::Unfinished), _) => t.takes_longer.to_owned(),
             (Row::Harm(Kind::Writes), Some(name)) => t.writes_of_stop(&name, &new, &old),
             (Row::Harm(Kind::Reads), _) => t.reads_stop(&new, &old),
-            (Row::Harm(Kind::Failed), _) if kind != HarmKind::Failed => t.writes_fail(&new, &old),
+            (Row::Harm(Kind::Failed), _) if kind != Kind::Failed => t.writes_fail(&new, &old),
             (Row::Harm(Kind::Leaderless), _) => t.leaderless(&new, &old),
+            // A millisecond more is no price.
+            (Row::Latency, _) if 2 * after.tally.latency.0 < 3 * before.tally.latency.0 => {
+                return None;
+            }
             (Row::Latency, _) => t.slower(&new, &old),
             // A group that never committed has no lag to compare with.
             (Row::Harm(Kind::Behind), _) if before.tally.amount(Row::Harm(Kind::Loop)) > 0 => {

@@ -7,6 +7,7 @@ use crate::message::join;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{Micros, PartitionId};
 use highwater_scenario::{Lang, Names};
+use highwater_sim::ledger::harms::{Kind, Owner};
 use highwater_sim::{History, Schedule};
 use highwater_words::{AdviceTexts, Thing, texts};
 
@@ -42,11 +43,11 @@ impl AdviceWriter<'_> {
     pub fn heading(&self, advice: &Advice, others: usize) -> String {
         let (texts, harm) = (texts(self.lang).advice, advice.harm);
         let producer = advice.before.producers.get(usize::from(harm.of));
-        let said = match harm.kind == HarmKind::Waited && producer.is_some_and(|it| it.has_stopped)
-        {
-            true => texts.stopped(&self.amount(harm, advice.amount), &self.subject(harm)),
-            false => self.harm(harm, advice.amount),
-        };
+        let said =
+            match harm.ledger_kind() == Kind::Writes && producer.is_some_and(|it| it.has_stopped) {
+                true => texts.stopped(&self.amount(harm, advice.amount), &self.subject(harm)),
+                false => self.harm(harm, advice.amount),
+            };
         if others == 0 { said } else { join(&said, &texts.more_partitions(&count(others))) }
     }
 
@@ -62,32 +63,29 @@ impl AdviceWriter<'_> {
 
     pub fn harm(&self, harm: Harm, amount: u64) -> String {
         let texts = texts(self.lang).advice;
-        let text = match harm.kind {
-            HarmKind::Lost => AdviceTexts::lost,
-            HarmKind::Duplicated => AdviceTexts::duplicated,
-            HarmKind::Failed => AdviceTexts::failed,
-            HarmKind::Waited => AdviceTexts::waited,
-            HarmKind::Leaderless => AdviceTexts::leaderless,
-            HarmKind::AtRisk => AdviceTexts::at_risk,
-            HarmKind::Unread => AdviceTexts::unread,
-            HarmKind::Skipped => AdviceTexts::skipped,
-            HarmKind::Repeated => AdviceTexts::repeated,
-            HarmKind::Idle => AdviceTexts::idle,
-            HarmKind::Aborted => AdviceTexts::aborted,
-            HarmKind::Throttled => AdviceTexts::throttled,
-            HarmKind::Behind => AdviceTexts::behind,
-            HarmKind::CommitsStuck => AdviceTexts::commits_stuck,
-            HarmKind::Reordered => AdviceTexts::reordered,
-            HarmKind::Misdecided => AdviceTexts::misdecided,
-            HarmKind::Unwritten => AdviceTexts::unwritten,
-            HarmKind::WrittenAgain => AdviceTexts::written_again,
+        let text = match harm.ledger_kind() {
+            Kind::Lost => AdviceTexts::lost,
+            Kind::Duplicated => AdviceTexts::duplicated,
+            Kind::Failed => AdviceTexts::failed,
+            Kind::Writes => AdviceTexts::waited,
+            Kind::Leaderless => AdviceTexts::leaderless,
+            Kind::AtRisk => AdviceTexts::at_risk,
+            Kind::Reads => AdviceTexts::unread,
+            Kind::Skipped => AdviceTexts::skipped,
+            Kind::Repeated => AdviceTexts::repeated,
+            Kind::Idle => AdviceTexts::idle,
+            Kind::Aborted => AdviceTexts::aborted,
+            Kind::Unfinished if harm.kind == HarmKind::Throttled => AdviceTexts::throttled,
+            Kind::Behind => AdviceTexts::behind,
+            Kind::CommitsStuck => AdviceTexts::commits_stuck,
+            Kind::Reordered => AdviceTexts::reordered,
+            Kind::Exposed => AdviceTexts::misdecided,
+            Kind::Unwritten => AdviceTexts::unwritten,
+            Kind::WrittenAgain => AdviceTexts::written_again,
             other => {
-                let name = other.in_ledger().map_or("", |kind| Measure::of(kind).name(self.lang));
-                return highwater_words::remedy(self.lang).heading(
-                    &self.subject(harm),
-                    name,
-                    &count(amount),
-                );
+                let name = Measure::of(other).name(self.lang);
+                let t = highwater_words::remedy(self.lang);
+                return t.heading(&self.subject(harm), name, &count(amount));
             }
         };
         text(texts, &self.amount(harm, amount), &self.subject(harm))
@@ -103,19 +101,15 @@ impl AdviceWriter<'_> {
 
     /// The name of the client, group or partition that a harm is about.
     pub fn subject(&self, harm: Harm) -> String {
-        let name = match harm.kind {
-            HarmKind::Throttled
-            | HarmKind::Leaderless
-            | HarmKind::Diverged
-            | HarmKind::Unfinished => {
+        let index = usize::from(harm.of);
+        let name = match harm.ledger_kind().owner() {
+            Owner::Partition => {
                 let known = self.history.partition(PartitionId(harm.of));
                 known.map(|known| Names::new(self.schedule).partition(known))
             }
-            HarmKind::Unread | HarmKind::Missed => {
-                self.schedule.consumers.get(usize::from(harm.of)).map(|own| own.name.clone())
-            }
-            kind if kind.is_of_group() => Some(self.schedule.group_name(GroupId(harm.of)).into()),
-            _ => self.schedule.producers.get(usize::from(harm.of)).map(|own| own.name.clone()),
+            Owner::Consumer => self.schedule.consumers.get(index).map(|spec| spec.name.clone()),
+            Owner::Group => Some(self.schedule.group_name(GroupId(harm.of)).into()),
+            Owner::Producer => self.schedule.producers.get(index).map(|spec| spec.name.clone()),
         };
         name.unwrap_or_else(|| "?".to_owned())
     }

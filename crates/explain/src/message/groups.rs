@@ -2,14 +2,13 @@
 
 use super::Sentences;
 use super::figures::{count, rough_duration};
-use super::headline::{length, partitions, stretch};
 use super::names::Say;
 use super::why::value;
-use crate::headline::{GroupStatement, Trouble};
-use crate::standing::Standing;
+use crate::families::groups::went_back;
 use crate::why::{InGroup, Reason, Subject, What};
 use highwater_protocol::{Micros, NodeId, Offset};
 use highwater_scenario::Lang;
+use highwater_sim::ledger::harms::GroupHealth;
 use highwater_sim::{Ledger, Run};
 use highwater_words::{AccountTexts, texts};
 
@@ -18,16 +17,16 @@ pub fn lines(run: &Run, ledger: &Ledger, lang: Lang) -> Vec<String> {
     let t = texts(lang).account;
     let records = |records: u64| (records > 0).then(|| count(records));
     let time = |length: Micros| (length > Micros::ZERO).then(|| rough_duration(length));
-    let each = run.schedule().groups().zip(&ledger.groups).zip(Standing::of(run, ledger));
-    let lines = each.map(|(((group, name), own), standing)| {
+    let each = run.schedule().groups().zip(&ledger.groups).zip(GroupHealth::of(run, ledger));
+    let lines = each.map(|(((group, name), own), health)| {
         let sums = own.sums();
         // Where the verdict has another figure for the same trouble, this one states its scope.
-        let longest = standing.stuck.iter().map(|(_, (from, to))| to.since(*from)).max();
-        let stuck = match longest == Some(standing.time_stuck()) {
+        let longest = health.stuck.iter().map(|(_, (from, to))| to.since(*from)).max();
+        let stuck = match longest == Some(health.time_stuck()) {
             true => AccountTexts::sum_stuck,
             false => AccountTexts::sum_stuck_in_all,
         };
-        let behind: u64 = standing.behind.iter().map(|(_, records)| records).sum();
+        let behind: u64 = health.behind.iter().map(|(_, records)| records).sum();
         let lag = |lag| match behind == 0 || u64::try_from(lag) == Ok(behind) {
             true => t.sum_lag(&count(lag)),
             false => t.sum_committed_lag(&count(lag)),
@@ -45,48 +44,14 @@ pub fn lines(run: &Run, ledger: &Ledger, lang: Lang) -> Vec<String> {
                 )
             }),
             time(own.outages.time()).map(|it| t.sum_idle(&it)),
-            time(standing.time_stuck()).map(|it| stuck(t, &it)),
-            standing.failures.first().map(|it| t.sum_failed(it.error.name())),
-            Some(standing.lag.map_or(t.sum_no_offset.to_owned(), lag)),
+            time(health.time_stuck()).map(|it| stuck(t, &it)),
+            health.failures.first().map(|it| t.sum_failed(it.error.name())),
+            Some(health.lag.map_or(t.sum_no_offset.to_owned(), lag)),
         ];
         let parts = parts.into_iter().flatten().collect::<Vec<_>>().join(texts(lang).verdict.list);
         t.sums(name, &count(run.schedule().members(group).count()), &parts)
     });
     lines.collect()
-}
-
-/// A statement of the verdict, without full stop.
-pub(super) fn clause(statement: &GroupStatement, lang: Lang) -> String {
-    let (t, verdict, name) = (texts(lang).account, texts(lang).verdict, &statement.name);
-    let said = match &statement.trouble {
-        Trouble::Skipped(records) => t.skipped(name, &count(*records)),
-        Trouble::Repeated(records) => t.repeated(name, &count(*records)),
-        Trouble::Loop { partition, offset, times } => {
-            t.in_loop(name, partition, &count(*offset), &count(*times))
-        }
-        Trouble::Gone(records) => t.gone(name, &count(*records)),
-        Trouble::NeverRead { for_good: true } => t.never_works(name),
-        Trouble::NeverRead { .. } => t.never_read(name),
-        Trouble::MemberFailed { member, error } => t.member_failed(name, member, error.name()),
-        Trouble::Idle(outage) if outage.partitions.is_some() => {
-            t.idle_in(name, &partitions(outage, verdict), &length(outage, verdict))
-        }
-        Trouble::Idle(outage) => t.idle(name, &length(outage, verdict)),
-        Trouble::WentBack { partition, from, to } => went_back(t, name, partition, *from, *to),
-        Trouble::Stuck { longest, end } => t.stuck(name, &stretch(*longest, *end, verdict)),
-        Trouble::Behind(records) => t.behind(name, &count(*records)),
-        Trouble::BeyondEnd { partition, committed, end } => {
-            t.beyond_end(name, partition, &count(*committed), &count(*end))
-        }
-    };
-    if statement.others == 0 { said } else { t.more_groups(&said, &count(statement.others)) }
-}
-
-fn went_back(t: &AccountTexts, group: &str, id: &str, from: Offset, to: Option<Offset>) -> String {
-    match to {
-        Some(to) => t.went_back(group, id, &count(from), &count(to)),
-        None => t.vanished(group, id, &count(from)),
-    }
 }
 
 /// `800–999`

@@ -1,46 +1,50 @@
 //! The statements of a verdict, in words.
 
-use super::figures::{count, rough_duration, short_instant};
+use super::figures::count;
 use super::{Names, capital, join, texts};
-use crate::assessment::{Assessment, Part};
-use crate::headline::{Delivery, Headline, Outage, Tone};
+use crate::assessment::{Assessment, Conclusion, Part};
+use crate::headline::{Headline, Tone};
 use crate::notice::Notice;
 use crate::unfinished::Unfinished;
-use highwater_protocol::{NodeId, Time};
+use highwater_protocol::NodeId;
 use highwater_scenario::{Lang, keys};
 use highwater_sim::ledger::harms::Kind;
-use highwater_sim::ledger::{Interval, total};
 use highwater_sim::schedule::ClientVerb;
 use highwater_sim::{Action, Schedule};
 use highwater_words::VerdictTexts;
 
-pub(crate) fn first_sentence(statement: &Headline, lang: Lang) -> String {
+pub(crate) fn first_sentence(conclusion: &Conclusion, lang: Lang) -> String {
     let t = highwater_words::texts(lang).verdict;
-    match statement {
-        Headline::NotGuaranteed(acks) => t.head_not_guaranteed(&acks.to_string()),
-        _ if says_nothing_of_data(statement) => capital(t.head_but(&clause(statement, None, lang))),
-        _ => sentence(statement, lang),
+    match conclusion {
+        Conclusion::NotGuaranteed(acks) => t.head_not_guaranteed(&acks.to_string()),
+        _ if conclusion.says_nothing_of_data() => capital(t.head_but(&conclusion.clause(lang))),
+        _ => conclusion.sentence(lang),
     }
-}
-
-/// Whether a first line has to add that nothing was lost.
-pub(super) fn says_nothing_of_data(statement: &Headline) -> bool {
-    !matches!(
-        statement,
-        Headline::Lost(_)
-            | Headline::AtRisk(_)
-            | Headline::NoWrites
-            | Headline::NotGuaranteed(_)
-            | Headline::Good
-            | Headline::ExactlyOnce { .. }
-            | Headline::Delivery(Delivery { kind: Kind::Unwritten, .. })
-            | Headline::Empty
-    )
 }
 
 /// A statement that follows the first sentence.
 pub fn sentence(statement: &Headline, lang: Lang) -> String {
-    capital(clause(statement, None, lang) + texts(lang).full_stop)
+    statement.conclusion().sentence(lang)
+}
+
+impl Conclusion {
+    pub(crate) fn sentence(&self, lang: Lang) -> String {
+        capital(self.clause(lang) + texts(lang).full_stop)
+    }
+
+    pub(crate) fn clause(&self, lang: Lang) -> String {
+        let words = highwater_words::texts(lang);
+        match self {
+            Conclusion::Harm(harm) => crate::families::clause(harm, lang),
+            Conclusion::NotGuaranteed(acks) => words.verdict.not_guaranteed(&acks.to_string()),
+            Conclusion::ExactlyOnce { group, inputs, repeated } => {
+                let said = words.txn.exactly_once(group, &count(*inputs));
+                if *repeated == 0 { said } else { words.txn.although(&said, &count(*repeated)) }
+            }
+            Conclusion::Good => words.verdict.good.to_owned(),
+            Conclusion::Empty => words.verdict.empty.to_owned(),
+        }
+    }
 }
 
 pub(crate) fn notice(notice: &Notice, lang: Lang) -> String {
@@ -50,18 +54,16 @@ pub(crate) fn notice(notice: &Notice, lang: Lang) -> String {
 /// All that there is to say about a part, in one or a few sentences.
 pub fn part(assessment: &Assessment, part: Part, lang: Lang) -> String {
     let t = highwater_words::texts(lang).verdict;
-    let sentences = assessment.about(part).map(|statement| assessment.sentence(statement, lang));
+    let sentences = assessment.conclusions_on(part).map(|conclusion| conclusion.sentence(lang));
     let is_used = assessment.tone_of(part) == Tone::Good;
-    let had_outage = assessment.about(Part::Writes).any(|statement| {
-        use Headline::{NoLeader, WriteOutage, WritesStopped};
-        matches!(statement, WritesStopped { .. } | WriteOutage(_) | NoLeader { .. })
-    });
+    let had_outage =
+        [Kind::Writes, Kind::Leaderless].iter().any(|it| assessment.harms.is_stated(*it));
+    let has_lost = assessment.harms.is_stated(Kind::Lost);
     let is_late = |it: &Notice| matches!(it, Notice::LateReads { .. } | Notice::OnTheirWay { .. });
-    let has_lost = assessment.about(Part::Data).any(|it| matches!(it, Headline::Lost(_)));
     let were_late = assessment.notices.iter().any(is_late);
     sentences.reduce(|all, next| join(&all, &next)).unwrap_or_else(|| match part {
-        Part::Data if is_used => sentence(&Headline::Good, lang),
-        Part::Data => sentence(&Headline::Empty, lang),
+        Part::Data if is_used => Conclusion::Good.sentence(lang),
+        Part::Data => Conclusion::Empty.sentence(lang),
         Part::Writes if is_used => t.writes_well.to_owned(),
         Part::Writes => t.writes_untested.to_owned(),
         // A consumer that has caught up misses nothing while its partition is down.
@@ -70,105 +72,6 @@ pub fn part(assessment: &Assessment, part: Part, lang: Lang) -> String {
         Part::Reads if is_used => t.reads_well.to_owned(),
         Part::Reads => t.reads_untested.to_owned(),
     })
-}
-
-/// `partitions` is how many the run has.
-pub(super) fn clause(statement: &Headline, partitions: Option<usize>, lang: Lang) -> String {
-    use Headline::*;
-    let t = highwater_words::texts(lang).verdict;
-    match statement {
-        Lost(records) => t.lost(&count(*records)),
-        AtRisk(records) => t.at_risk(&count(*records)),
-        NoWrites => t.no_writes.to_owned(),
-        WritesStopped { since, of } if of.is_empty() => t.stopped(&short_instant(*since)),
-        WritesStopped { since, of } => {
-            t.stopped_of(&short_instant(*since), &of.join(texts(lang).list))
-        }
-        Diverged { partition, others } => t.diverged(&and_more(partition, *others, t)),
-        Duplicated(records) => t.duplicated(&count(*records)),
-        Missed { consumer, records } => t.missed(consumer, &count(*records)),
-        Failed(records) => t.failed(&count(*records)),
-        WriteOutage(outage) => write_outage(outage, partitions, t),
-        ReadOutage(outage) => read_outage(outage, t),
-        Reordered(records) => t.reordered(&count(*records)),
-        Waited(length) => t.waited(&rough_duration(*length)),
-        NoLeader { partition, time, others: 0 } => t.no_leader(partition, &rough_duration(*time)),
-        NoLeader { time, others, .. } => t.no_leaders(&count(others + 1), &rough_duration(*time)),
-        ReadAndGone(records) => t.read_and_gone(&count(*records)),
-        NotGuaranteed(acks) => t.not_guaranteed(&acks.to_string()),
-        Good => t.good.to_owned(),
-        Empty => t.empty.to_owned(),
-        Group(statement) => super::groups::clause(statement, lang),
-        Delivery(statement) => super::transactions::clause(statement, lang),
-        ExactlyOnce { group, inputs, repeated } => {
-            super::transactions::exactly_once(group, *inputs, *repeated, lang)
-        }
-    }
-}
-
-fn and_more(partition: &str, others: usize, t: &VerdictTexts) -> String {
-    match others {
-        0 => partition.to_owned(),
-        _ => t.more_partitions(partition, &count(others)),
-    }
-}
-
-fn write_outage(outage: &Outage, all: Option<usize>, t: &VerdictTexts) -> String {
-    let (name, length) = (outage.name.as_deref().unwrap_or_default(), length(outage, t));
-    let text = match (&outage.name, &outage.partitions) {
-        (None, None) => VerdictTexts::write_outage,
-        (Some(_), None) => VerdictTexts::write_outage_of,
-        (None, Some(_)) => VerdictTexts::write_outage_in,
-        (Some(_), Some(_)) => VerdictTexts::write_outage_of_in,
-    };
-    let partitions = match (outage.partitions.as_ref().map(|it| it.count), all) {
-        (Some(some @ 2..), Some(all)) if some < all => t.some_partitions(&count(some), &count(all)),
-        _ => partitions(outage, t),
-    };
-    let said = text(t, name, &partitions, &length);
-    if outage.others == 0 { said } else { t.more_producers(&said, &count(outage.others)) }
-}
-
-fn read_outage(outage: &Outage, t: &VerdictTexts) -> String {
-    let (name, length) = (outage.name.as_deref().unwrap_or_default(), length(outage, t));
-    let said = match outage.partitions {
-        Some(_) => t.read_outage_in(name, &partitions(outage, t), &length),
-        None => t.read_outage(name, "", &length),
-    };
-    if outage.others == 0 { said } else { t.more_consumers(&said, &count(outage.others)) }
-}
-
-pub(super) fn partitions(outage: &Outage, t: &VerdictTexts) -> String {
-    match &outage.partitions {
-        Some(affected) if affected.count > 1 => t.partitions(&count(affected.count)),
-        Some(affected) => affected.worst.clone(),
-        None => String::new(),
-    }
-}
-
-/// `for 8.2 s`
-pub(super) fn length(outage: &Outage, t: &VerdictTexts) -> String {
-    let all = rough_duration(total(&outage.intervals));
-    let is_of_several = outage.partitions.as_ref().is_some_and(|it| it.count > 1);
-    match outage.intervals[..] {
-        [_] if is_of_several => t.for_up_to(&all),
-        _ if is_of_several => t.for_up_to_in_all(&all),
-        [only] => stretch(only, outage.end, t),
-        _ => t.for_often(&all, &rough(outage.end), &count(outage.intervals.len())),
-    }
-}
-
-/// The same for one interval of a run that ended at `end`.
-pub(super) fn stretch((from, to): Interval, end: Time, t: &VerdictTexts) -> String {
-    let length = rough_duration(to.since(from));
-    match to == end {
-        true => t.for_the_rest(&length, &rough(from)),
-        false => t.for_so_long(&length),
-    }
-}
-
-fn rough(time: Time) -> String {
-    super::figures::rough_instant(time)
 }
 
 /// That a run ends in the middle of a failure, and which one.

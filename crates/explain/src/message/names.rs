@@ -136,6 +136,14 @@ impl Names {
         self.all(Texts::brokers, Texts::and, nodes)
     }
 
+    /// One or two partitions by their names, and more by their number.
+    pub(crate) fn partitions(&self, ids: &[PartitionId]) -> String {
+        match ids.len() {
+            ..=2 => self.list(ids.iter().map(|id| self.partition(*id).to_owned()).collect()),
+            many => highwater_words::texts(self.lang).verdict.partitions(&count(many)),
+        }
+    }
+
     /// Racks by their names: `rack a`, `racks a and b`.
     pub(super) fn whole_racks(&self, racks: &[&Rack]) -> String {
         match racks {
@@ -171,7 +179,7 @@ impl Names {
     }
 
     /// Clauses with verbs of their own, which Chinese joins by commas alone.
-    pub(super) fn clauses(&self, parts: Vec<String>) -> String {
+    pub(crate) fn clauses(&self, parts: Vec<String>) -> String {
         self.joined(self.texts.clause_list, Texts::clause_and, parts)
     }
 

@@ -109,7 +109,7 @@ impl Roster {
     }
 
     /// A client's library, unless that is Kafka's own.
-    pub(super) fn library(&self, client: NodeId) -> Option<&'static str> {
+    pub(crate) fn library(&self, client: NodeId) -> Option<&'static str> {
         let index =
             self.consumers.iter().chain(&self.producers).position(|(node, _)| *node == client)?;
         Some(self.libraries[index]).filter(|name| *name != "java")

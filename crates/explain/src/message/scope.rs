@@ -1,12 +1,13 @@
 //! Line one: the worst harm, who was spared, and what became of the data.
 
 use highwater_protocol::Acks;
+use highwater_sim::ledger::harms::{Kind, Owner};
 use highwater_words::{Lang, count, texts};
 
 use super::figures::rough_duration;
 use super::{capital, headline, join};
-use crate::assessment::scope::{Client, Scope};
-use crate::{Assessment, Headline};
+use crate::assessment::scope::Scope;
+use crate::assessment::{Assessment, Conclusion};
 
 /// More clients or topics are only counted.
 const NAMES_MAX: usize = 2;
@@ -22,56 +23,44 @@ impl Assessment {
     /// The first line of the verdict: the worst news, and what became of the data.
     #[doc(hidden)]
     pub fn first_line(&self, lang: Lang) -> String {
-        let (t, statement) = (texts(lang), self.headline());
-        let sentence = match statement {
-            Headline::Lost(records) => self.loss(*records, lang),
-            Headline::Good if self.scope.has_changes && self.notices.is_empty() => {
+        let t = texts(lang);
+        let first = self.first();
+        let sentence = match first {
+            Conclusion::Harm(harm) if harm.impact.kind == Kind::Lost => {
+                self.loss(harm.amount(), lang)
+            }
+            Conclusion::Good
+                if self.scope.has_changes
+                    && self.notices.is_empty()
+                    && self.last_state.is_well() =>
+            {
                 t.reason.never_stopped.to_owned()
             }
-            _ if headline::says_nothing_of_data(statement) => {
-                let harm = &self.with_spared(self.clause(statement, lang), lang);
-                capital(match self.copies_in_line_one() {
-                    Some(records) => t.reason.but_copies(harm, &count(records)),
+            _ if first.says_nothing_of_data() => {
+                let harm = &self.with_spared(first.clause(lang), lang);
+                capital(match self.repeats_in_line_one() {
+                    Some(repeats) if repeats.impact.kind.is_of_output() => {
+                        t.reason.but_outputs(harm, &count(repeats.amount()))
+                    }
+                    Some(repeats) => t.reason.but_copies(harm, &count(repeats.amount())),
                     None => t.verdict.head_but(harm),
                 })
             }
-            _ => statement.sentence(lang),
+            _ => headline::first_sentence(first, lang),
         };
-        match self.leading_notice() {
-            Some(notice) => join(&headline::notice(notice, lang), &sentence),
-            None => sentence,
-        }
-    }
-
-    /// That nothing was lost would pass for all that there is to say about the data.
-    pub(crate) fn copies_in_line_one(&self) -> Option<u64> {
-        let (first, mut rest) = (self.headline(), self.statements()[1..].iter());
-        let copies = rest.find_map(|own| match own {
-            Headline::Duplicated(records) => Some(*records),
-            _ => None,
-        });
-        copies.filter(|_| headline::says_nothing_of_data(first))
-    }
-
-    /// A statement that follows the first line.
-    pub(crate) fn sentence(&self, statement: &Headline, lang: Lang) -> String {
-        capital(self.clause(statement, lang) + texts(lang).why.full_stop)
-    }
-
-    fn clause(&self, statement: &Headline, lang: Lang) -> String {
-        let all = match statement {
-            Headline::WriteOutage(outage) => self.scope.partitions.get(outage.client).copied(),
-            _ => None,
+        let news = match self.leading_notice() {
+            Some(notice) => Some(headline::notice(notice, lang)),
+            None => self.last_state.line(None, lang).filter(|_| self.leads_with_last_state()),
         };
-        headline::clause(statement, all, lang)
+        news.map_or(sentence.clone(), |news| join(&news, &sentence))
     }
 
     fn with_spared(&self, clause: String, lang: Lang) -> String {
         let (t, spared) = (texts(lang), &self.scope.spared);
-        let name = |(client, name): &(Client, String)| match client {
-            Client::Producer => t.why.producer(name),
-            Client::Consumer => t.why.consumer(name),
-            Client::Group => t.step.group(name),
+        let name = |(client, name): &(Owner, String)| match client {
+            Owner::Producer => t.why.producer(name),
+            Owner::Consumer => t.why.consumer(name),
+            Owner::Group | Owner::Partition => t.step.group(name),
         };
         let who = match spared.len() {
             0 => return clause,
@@ -115,8 +104,7 @@ impl Assessment {
                 None,
             ),
         };
-        let has_diverged =
-            self.statements().iter().any(|it| matches!(it, Headline::Diverged { .. }));
+        let has_diverged = self.harms.is_stated(Kind::Diverged);
         let clause = if has_diverged { t.and_diverged(&clause) } else { clause };
         let first = capital(clause + words.why.full_stop);
         rest.map_or_else(|| first.clone(), |rest| join(&first, &rest))

@@ -1,25 +1,33 @@
 //! Internal, and no part of the released interface: the one story of a run, which the tool, the
-//! page, figures and JSON all print. It selects and words what others have found.
+//! page, figures and JSON all print. It selects from the diagnosis, and words that.
 
-mod moments;
+mod absorption;
+mod events;
 mod notes;
-mod obstacles;
+mod phases;
 mod reason;
-mod records;
 mod steps;
+mod waits;
 
-use highwater_sim::Ledger;
+use std::sync::Arc;
+
+use highwater_sim::Run;
 use highwater_sim::ledger::Interval;
+use highwater_sim::ledger::harms::{Harms, Severity};
 use highwater_words::{ReasonTexts, StepTexts, count};
 
 use super::figures::rough_instant;
+use super::waits::paragraph;
 use super::{Names, Sentences, headline, join};
-use crate::causes::{Causes, Kind};
-use crate::why::{Diagnosis, Root, Row, Why};
-use crate::{Assessment, Headline};
+use crate::assessment::Conclusion;
+use crate::causes::Kind;
+use crate::diagnosis::{Diagnosis, Obstacle, RootCause, Rule};
+use crate::why::Why;
 
-/// Of more further harms than this, the worst gets a line, and the others are named.
+/// Of more further harms than this, only the worst gets its reason.
 const FURTHER_MAX: usize = 2;
+/// Line two of a run without harm has so many sentences. The others are notes.
+const ABSORBED_MAX: usize = 2;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Story {
@@ -29,11 +37,11 @@ pub struct Story {
     pub headline: String,
     /// Why, with the setting that decided.
     pub reason: String,
-    /// At most six, in order of time.
+    /// In order of time. There are more than six only if each is a tenth of the harm.
     pub steps: Vec<Step>,
     /// The worst first.
     pub further: Vec<Further>,
-    /// How much of the harm is chance, and other ways to it.
+    /// What held, how much of the harm is chance, and other ways to it.
     pub notes: Vec<String>,
     /// The actions of the schedule that the steps tell, and those that they had no room for.
     pub told: Vec<u32>,
@@ -50,6 +58,8 @@ pub struct Step {
     pub text: String,
     /// Whether somebody was held up in that time.
     pub is_wait: bool,
+    /// The records or microseconds of the first harm that it accounts for.
+    pub share: u64,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -83,36 +93,47 @@ impl Further {
 impl Story {
     /// What follows the steps: the notes, how much is left out, and the further harms.
     pub fn ending(&self, lang: highwater_words::Lang) -> Vec<String> {
-        let (t, list) = (highwater_words::step(lang), highwater_words::texts(lang).why.list);
         let lines = if self.further.len() > FURTHER_MAX { 1 } else { self.further.len() };
-        let (shown, rest) = self.further.split_at(lines);
-        let shown =
-            shown.iter().map(|own| if own.is_in_steps { own.harm.clone() } else { own.line() });
-        let names = rest.iter().map(|own| crate::contrast::Measure::of(own.kind).name(lang));
-        let names = crate::why::each_once(names);
-        let more = (!rest.is_empty()).then(|| t.more_harms(&count(names.len()), &names.join(list)));
-        let left_out = (self.left_out > 0).then(|| t.left_out(&count(self.left_out)));
-        self.notes.iter().cloned().chain(left_out).chain(shown).chain(more).collect()
+        let (first, rest) = self.further.split_at(lines);
+        let first = first.iter().map(|it| if it.is_in_steps { it.harm.clone() } else { it.line() });
+        let rest = (!rest.is_empty()).then(|| paragraph(rest.iter().map(|it| it.harm.clone())));
+        let left_out = (self.left_out > 0)
+            .then(|| highwater_words::step(lang).left_out(&count(self.left_out)));
+        left_out.into_iter().chain(self.notes.clone()).chain(first).chain(rest).collect()
     }
 }
 
 pub struct StoryWriter<'a> {
     why: &'a Why<'a>,
-    sentences: &'a Sentences,
-    assessment: &'a Assessment,
-    diagnosis: Diagnosis,
+    pub(crate) sentences: &'a Sentences,
+    diagnosis: Arc<Diagnosis>,
 }
 
+/// A cause, and its words.
+type Explained<'a> = (&'a RootCause, String);
+
 impl<'a> StoryWriter<'a> {
-    pub fn new(why: &'a Why<'a>, sentences: &'a Sentences, assessment: &'a Assessment) -> Self {
-        StoryWriter { why, sentences, assessment, diagnosis: why.diagnosis_with_bug() }
+    pub fn new(why: &'a Why<'a>, sentences: &'a Sentences) -> Self {
+        StoryWriter { why, sentences, diagnosis: why.diagnosis() }
     }
 
-    fn names(&self) -> &Names {
+    pub fn diagnosis(&self) -> &Diagnosis {
+        &self.diagnosis
+    }
+
+    pub(crate) fn run(&self) -> &'a Run {
+        self.why.run()
+    }
+
+    pub(crate) fn harms(&self) -> &Harms {
+        &self.diagnosis.assessment.harms
+    }
+
+    pub(crate) fn names(&self) -> &Names {
         self.sentences.names()
     }
 
-    fn reasons(&self) -> &'static ReasonTexts {
+    pub(crate) fn reasons(&self) -> &'static ReasonTexts {
         highwater_words::reason(self.sentences.lang())
     }
 
@@ -120,125 +141,111 @@ impl<'a> StoryWriter<'a> {
         highwater_words::step(self.sentences.lang())
     }
 
-    pub fn diagnosis(&self) -> &Diagnosis {
-        &self.diagnosis
+    /// The reason of each harm of line one but its duplicates, in that order.
+    fn of_line_one(&self) -> Vec<Explained<'_>> {
+        let first = self.diagnosis.first_kind();
+        let mut all = Vec::from_iter(first.and_then(|kind| self.explained(kind)));
+        if first == Some(Kind::Lost) && all.iter().all(|(cause, _)| cause.bug.is_none()) {
+            all.extend(self.explained(Kind::Diverged).filter(|(cause, _)| cause.bug.is_some()));
+        }
+        all
     }
 
-    /// The harm of line one.
-    fn worst(&self) -> Option<Kind> {
-        match self.assessment.leading_notice() {
-            Some(notice) if notice.is_harm() => Some(Kind::Unfinished),
-            _ => self.assessment.headline().kind(),
+    pub fn line_two(&self) -> String {
+        let t = self.reasons();
+        let sentences: Vec<String> = match self.diagnosis.first_kind() {
+            Some(_) => self.of_line_one().into_iter().map(|(_, text)| text).collect(),
+            None => self.reasons_without_harm().into_iter().take(ABSORBED_MAX).collect(),
+        };
+        let has_commands = self.diagnosis.script.iter().any(|event| event.is_command);
+        match self.diagnosis.first_kind() {
+            _ if !sentences.is_empty() => paragraph(sentences),
+            Some(_) => t.unknown.to_owned(),
+            None if has_commands && self.diagnosis.transitions.is_empty() => t.no_change.to_owned(),
+            None => t.no_failure.to_owned(),
         }
     }
 
-    /// The first root of a harm that has words, and those words.
-    fn explained(&self, kind: Option<Kind>) -> Option<(&Root, String)> {
-        let (root, text) =
-            self.diagnosis.of(kind).find_map(|root| Some((root, self.reason_of(root)?)))?;
-        Some((root, self.with_share(root, text)))
-    }
-
-    /// The root of line two. A bug that has left different logs goes before the loss beside it.
-    fn lead(&self) -> Option<(&Root, String)> {
-        let is_listed = |own: &(&Root, String)| own.0.row != Row::Unlisted;
-        let own = self.explained(self.worst());
-        // Writes that fail at once have waited for nothing.
-        let failed =
-            || self.explained(Some(Kind::Failed)).filter(|_| self.worst() == Some(Kind::Writes));
-        let own = own.clone().filter(is_listed).or_else(|| failed().filter(is_listed)).or(own);
-        let is_plain = own.as_ref().is_some_and(|(root, _)| root.row > Row::KnownBug);
-        let bug = self.explained(Some(Kind::Diverged)).filter(|(root, _)| root.bug.is_some());
-        bug.filter(|_| is_plain && self.worst() == Some(Kind::Lost)).or(own)
-    }
-
-    /// Line two.
-    pub fn reason(&self) -> String {
-        self.line_two(self.lead().as_ref())
-    }
-
-    fn line_two(&self, lead: Option<&(&Root, String)>) -> String {
-        lead.map_or_else(|| self.without_root().to_owned(), |(_, text)| text.clone())
-    }
-
-    /// The reason of one harm.
-    pub fn reason_for(&self, kind: Kind) -> Option<String> {
-        self.explained(Some(kind)).map(|(_, text)| text)
-    }
-
-    fn without_root(&self) -> &'static str {
-        let (t, run) = (self.reasons(), self.why.run());
-        let mut done =
-            run.history().actions.iter().map(|it| &run.schedule().actions[it.1 as usize]);
-        let all = Vec::from_iter(run.history().partitions.iter().map(|own| own.partition));
-        match self.worst() {
-            Some(_) => t.unknown,
-            None if !self.why.turns(&all).is_empty() => t.only_internal,
-            None if done.any(|timed| timed.action.undo().is_some()) => t.no_change,
-            None => t.no_failure,
-        }
-    }
-
-    pub fn story(&self, ledger: &Ledger) -> Story {
-        let none = Causes::default();
-        let (lead, causes) = (self.lead(), self.why.causes().unwrap_or(&none));
-        let root = lead.as_ref().map(|(root, _)| *root);
+    pub fn story(&self) -> Story {
+        let assessment = &self.diagnosis.assessment;
+        let lang = self.sentences.lang();
         let mut story = Story {
-            kind: self.worst(),
-            headline: self.assessment.first_line(self.sentences.lang()),
-            reason: self.line_two(lead.as_ref()),
-            setting: root.and_then(|root| self.setting_of(root)),
+            kind: self.diagnosis.first_kind(),
+            headline: assessment.first_line(lang),
+            reason: self.line_two(),
+            setting: self.diagnosis.lead().and_then(|lead| self.setting_of(lead)),
             ..Story::default()
         };
-        let told = self.tell(&mut story, self.moments(ledger, causes, root));
-        story.further = without_repeats(&story, self.further(lead, &told));
-        story.notes = self.notes(causes, &story);
+        let told = self.tell(&mut story, self.candidates());
+        story.further = without_repeats(&story, self.further(&told));
+        let held = assessment.conclusions[1..]
+            .iter()
+            .filter(|it| matches!(it, Conclusion::ExactlyOnce { .. }));
+        let absorbed = if story.kind.is_none() { self.reasons_without_harm() } else { Vec::new() };
+        story.notes = absorbed.into_iter().skip(ABSORBED_MAX).collect();
+        story.notes.extend(held.map(|conclusion| conclusion.sentence(lang)));
+        story.notes.extend(self.notes_of_trials(&story));
         story
     }
 
-    /// `told` has the places of the obstacles that are in the steps.
-    fn further(&self, lead: Option<(&Root, String)>, told: &[usize]) -> Vec<Further> {
-        let (lang, mut all) = (self.sentences.lang(), Vec::<Further>::new());
-        let mut said = Vec::from_iter(lead);
-        let is_in_line_one = |own: &Headline| {
-            own == self.assessment.headline()
-                || matches!(own, Headline::Duplicated(_))
-                    && self.assessment.copies_in_line_one().is_some()
-                || matches!(own, Headline::Diverged { .. }) && self.worst() == Some(Kind::Lost)
-        };
-        for statement in self.assessment.statements() {
-            let Some(kind) = statement.kind() else { continue };
-            let is_new = |(root, text): &(&Root, String)| {
-                said.iter().all(|(known, words)| !known.is_like(root) && words != text)
+    /// The harms after the first, each with its reason unless an earlier line has that.
+    fn further(&self, told: &[Arc<Obstacle>]) -> Vec<Further> {
+        let assessment = &self.diagnosis.assessment;
+        let lang = self.sentences.lang();
+        let mut said = self.of_line_one();
+        let mut all = Vec::new();
+        for stated in assessment.stated().skip(1) {
+            let kind = stated.impact.kind;
+            let is_new = |(cause, text): &Explained| {
+                said.iter().all(|(known, words)| !known.has_same_root(cause) && words != text)
             };
             // The event that stopped a producer would only repeat the harm.
-            let says_more = |(root, _): &(&Root, String)| {
-                kind != Kind::ProducerFailed || root.row != Row::Unlisted
+            let says_more = |(cause, _): &Explained| {
+                kind != Kind::ProducerFailed || cause.rule != Rule::Unlisted
             };
             let limit = || {
-                let root = self.diagnosis.of(Some(kind)).find(|own| own.row == Row::GaveUp)?;
-                Some((root, self.reason_of(root)?)).filter(is_new)
+                let cause =
+                    self.diagnosis.causes(Some(kind)).iter().find(|it| it.rule == Rule::GaveUp)?;
+                Some((cause, self.reason_of(cause)?)).filter(is_new)
             };
-            let own = self.explained(Some(kind)).filter(is_new).filter(says_more).or_else(limit);
-            let harm = match (is_in_line_one(statement), &own) {
-                (false, _) => self.assessment.sentence(statement, lang),
-                (true, Some(_)) if kind == Kind::Lost => self.reasons().of_the_loss.to_owned(),
-                (true, Some(_)) if kind == Kind::Duplicated => self.reasons().of_the_copies.into(),
+            let is_same_kind = Some(kind) == assessment.first_kind();
+            let explained = self.explained(kind).filter(is_new).filter(says_more).or_else(limit);
+            let explained = explained.filter(|_| !is_same_kind);
+            let is_in_line_one = Some(kind) == assessment.second_kind();
+            let harm = match (is_in_line_one, &explained) {
+                (false, _) => Conclusion::Harm(stated.clone()).sentence(lang),
+                (true, Some(_)) if kind.severity() == Severity::Repeat => {
+                    self.reasons().of_the_copies.into()
+                }
                 (true, _) => continue,
             };
-            let obstacle = own.as_ref().and_then(|(root, _)| root.wait.as_ref());
-            let is_in_steps = obstacle.is_some_and(|(own, _)| {
-                told.iter().any(|place| std::rc::Rc::ptr_eq(own, &self.diagnosis.obstacles[*place]))
-            });
-            let reason = own.as_ref().map(|(_, text)| text.clone());
-            all.push(Further { kind, harm, reason, is_in_steps });
-            said.extend(own);
+            let wait = explained.as_ref().and_then(|(cause, _)| cause.wait.as_ref());
+            let is_in_steps = wait
+                .filter(|wait| {
+                    !matches!(
+                        wait.obstacle.rule,
+                        Rule::TooLarge | Rule::Deleted | Rule::TakenOver | Rule::Unlisted
+                    )
+                })
+                .is_some_and(|wait| told.iter().any(|it| Arc::ptr_eq(it, &wait.obstacle)));
+            let reason = explained.as_ref().map(|(_, text)| text.clone());
+            // Line one has named it, so its reason goes before the other harms.
+            let place = if is_in_line_one { 0 } else { all.len() };
+            all.insert(place, Further { kind, harm, reason, is_in_steps });
+            said.extend(explained);
         }
-        let unfinished = self.assessment.notices.iter().find(|notice| notice.is_harm());
-        if let Some(notice) = unfinished.filter(|_| self.worst() != Some(Kind::Unfinished)) {
-            let (kind, harm) = (Kind::Unfinished, headline::notice(notice, lang));
-            let reason = self.reason_for(kind).filter(|it| said.iter().all(|own| own.1 != *it));
-            all.push(Further { kind, harm, reason, is_in_steps: false });
+        let unfinished = assessment.notices.iter().find(|notice| notice.is_harm());
+        if let Some(notice) =
+            unfinished.filter(|_| assessment.first_kind() != Some(Kind::Unfinished))
+        {
+            let kind = Kind::Unfinished;
+            let reason = self.reason_for(kind).filter(|it| said.iter().all(|(_, text)| text != it));
+            all.push(Further {
+                kind,
+                harm: headline::notice(notice, lang),
+                reason,
+                is_in_steps: false,
+            });
         }
         all
     }
@@ -254,12 +261,16 @@ pub fn sentences_of(text: &str) -> impl Iterator<Item = &str> {
 fn without_repeats(story: &Story, mut all: Vec<Further>) -> Vec<Further> {
     let lines = story.steps.iter().map(|step| &*step.text).chain([&*story.reason]);
     let mut said: Vec<String> = lines.flat_map(sentences_of).map(str::to_owned).collect();
-    for own in &mut all {
-        let reason = own.reason.take().unwrap_or_default();
+    for further in &mut all {
+        let reason = further.reason.take().unwrap_or_default();
+        // The last sentence has the rule. Without it, the others would be no reason.
+        if sentences_of(&reason).last().is_some_and(|rule| said.iter().any(|it| it == rule)) {
+            continue;
+        }
         let new = sentences_of(&reason).map(str::to_owned).filter(|it| !said.contains(it));
         let new: Vec<String> = new.collect();
         said.extend(new.iter().cloned());
-        own.reason = new.into_iter().reduce(|all, next| join(&all, &next));
+        further.reason = new.into_iter().reduce(|all, next| join(&all, &next));
     }
     all
 }

@@ -1,48 +1,12 @@
 //! What happened to transactions, outputs and the order of records, and why, in words.
 
 use super::Sentences;
-use super::figures::count;
 use super::names::Say;
 use super::why::value;
-use crate::headline::Delivery;
+use crate::families::transactions::records_clause;
 use crate::why::{InTransaction, Reason, Subject, What};
-use highwater_protocol::ErrorCode;
 use highwater_protocol::transaction::Decision;
-use highwater_scenario::Lang;
-use highwater_sim::ledger::harms::Kind;
-use highwater_words::{TxnTexts, texts};
-
-/// `name` is that of the group or of the producer.
-fn harm(kind: Kind, name: &str, records: u64, t: &TxnTexts) -> String {
-    let text = match kind {
-        Kind::Lost => TxnTexts::hidden,
-        Kind::Unwritten => TxnTexts::unwritten,
-        Kind::Exposed => TxnTexts::exposed,
-        Kind::Hanging => TxnTexts::hanging,
-        Kind::WrittenAgain => TxnTexts::written_again,
-        Kind::Reordered => TxnTexts::reordered,
-        Kind::ProcessedOutOfOrder => TxnTexts::out_of_order,
-        Kind::ReadAborted => TxnTexts::read_aborted,
-        Kind::ProducerFailed => return t.stopped(name),
-        _ => TxnTexts::aborted,
-    };
-    text(t, name, &count(records))
-}
-
-/// A statement of the verdict, without full stop.
-pub(super) fn clause(statement: &Delivery, lang: Lang) -> String {
-    let (Delivery { kind, name, records, error }, t) = (statement, texts(lang).txn);
-    match error.map(ErrorCode::name) {
-        Some(error) => t.stopped_with(name, error),
-        None => harm(*kind, name, *records, t),
-    }
-}
-
-pub(super) fn exactly_once(group: &str, inputs: u64, repeated: u64, lang: Lang) -> String {
-    let t = texts(lang).txn;
-    let said = t.exactly_once(group, &count(inputs));
-    if repeated == 0 { said } else { t.although(&said, &count(repeated)) }
-}
+use highwater_words::texts;
 
 impl Sentences {
     pub(super) fn of_delivery(&self, subject: &Subject) -> String {
@@ -51,7 +15,7 @@ impl Sentences {
         };
         let (t, names) = (texts(self.lang()).txn, self.names());
         let name = group.map_or_else(|| names.producer_name(client), |group| names.group(group));
-        let said = harm(kind, name, records, t);
+        let said = records_clause(kind, name, records, t);
         subject.partition.map_or(said.clone(), |id| t.within(names.partition(id), &said))
     }
 

@@ -12,12 +12,12 @@ use super::why::value;
 use super::{Sentences, capital, join};
 use crate::why::{Stage, StageKind, ToldPhase, each_once};
 
-pub(super) fn paragraph(sentences: impl IntoIterator<Item = String>) -> String {
+pub(crate) fn paragraph(sentences: impl IntoIterator<Item = String>) -> String {
     sentences.into_iter().map(capital).reduce(|all, next| join(&all, &next)).unwrap_or_default()
 }
 
 impl Sentences {
-    pub(super) fn story(&self) -> &'static StoryTexts {
+    pub(crate) fn story(&self) -> &'static StoryTexts {
         highwater_words::story(self.lang())
     }
 
@@ -148,9 +148,12 @@ impl Sentences {
     }
 
     pub(super) fn timer(&self, wait: &Wait, timeout: &Timeout) -> String {
+        self.story().setting(self.timer_key(wait), &duration(timeout.length))
+    }
+
+    pub(super) fn timer_key(&self, wait: &Wait) -> &'static str {
         let owner = wait.peer().filter(|_| self.names().is_broker(wait.node)).unwrap_or(wait.node);
-        let name = wait.setting().map_or(self.story().fixed_timeout, |key| self.key(owner, key));
-        self.story().setting(name, &duration(timeout.length))
+        wait.setting().map_or(self.story().fixed_timeout, |key| self.key(owner, key))
     }
 
     fn ending(&self, told: &ToldPhase) -> Option<String> {

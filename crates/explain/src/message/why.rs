@@ -5,9 +5,10 @@ mod reasons;
 
 use super::figures::{count, duration, rough_duration, runs};
 use super::names::Say;
+use super::story::StoryWriter;
 use super::{Names, Texts, capital};
 use crate::why::{
-    Because, Explanation, Fault, Group, Reason, Setting, Slow, Source, Subject, Value, What,
+    Because, Explanation, Fault, Group, Reason, Setting, Slow, Source, Subject, Value, What, Why,
 };
 use highwater_protocol::config::Features;
 use highwater_protocol::{ErrorCode, Micros, NodeId};
@@ -52,25 +53,47 @@ impl Sentences {
     /// The whole explanation, a sentence each: what happened, the reason, then how it came
     /// about.
     pub fn explanation(&self, explanation: &Explanation) -> Vec<String> {
-        self.explained(self.subject(&explanation.subject), explanation)
+        self.explained(explanation, &[], None)
     }
 
     /// The same for several subjects.
     pub fn group(&self, Group { explanation, values }: &Group) -> Vec<String> {
-        self.explained(self.subject_with(&explanation.subject, values), explanation)
+        self.explained(explanation, values, None)
     }
 
-    fn explained(&self, what: String, explanation: &Explanation) -> Vec<String> {
-        let (gist, story) = (self.gist(explanation), explanation.story());
-        // The story doesn't begin with what the sentence before it has said.
-        let is_said = |reason: &&Reason| match reason.because {
+    /// Internal: the same, and for a harm with the reason that the diagnosis has.
+    #[doc(hidden)]
+    pub fn diagnosed(&self, why: &Why<'_>, Group { explanation, values }: &Group) -> Vec<String> {
+        let reason = StoryWriter::new(why, self).reason_for_subject(&explanation.subject);
+        self.explained(explanation, values, reason)
+    }
+
+    /// Internal: only that reason. An election or a change of an ISR has its gist.
+    #[doc(hidden)]
+    pub fn main_reason(&self, why: &Why<'_>, explanation: &Explanation) -> String {
+        let reason = StoryWriter::new(why, self).reason_for_subject(&explanation.subject);
+        reason.unwrap_or_else(|| self.gist(explanation))
+    }
+
+    fn explained(
+        &self,
+        explanation: &Explanation,
+        values: &[(u64, u64)],
+        reason: Option<String>,
+    ) -> Vec<String> {
+        let has_gist = reason.is_none();
+        let reason = reason.unwrap_or_else(|| self.gist(explanation));
+        // The details don't begin with what the gist has said.
+        let is_said = |detail: &&Reason| match detail.because {
             Because::Fault(fault) => explanation.gist.blamed().any(|it| it.fact == fault.fact),
-            _ => Slow::of(reason).is_some_and(|slow| explanation.gist.has_slow(slow)),
+            _ => Slow::of(detail).is_some_and(|slow| explanation.gist.has_slow(slow)),
         };
-        let story = story.iter().skip_while(|reasons| reasons.iter().all(is_said));
-        let story = story.map(|reasons| self.together(reasons));
-        let story: Vec<String> = story.filter(|reason| !gist.contains(reason)).collect();
-        [what + self.full_stop(), gist].into_iter().chain(story).collect()
+        let details = explanation.story();
+        let details = details.iter().skip_while(|reasons| has_gist && reasons.iter().all(is_said));
+        let details = details.map(|reasons| self.together(reasons));
+        let details: Vec<String> = details.filter(|detail| !reason.contains(detail)).collect();
+        let what = self.subject_with(&explanation.subject, values) + self.full_stop();
+        [what, reason].into_iter().chain(details).collect()
     }
 
     pub(crate) fn full_stop(&self) -> &'static str {

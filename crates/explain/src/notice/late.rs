@@ -2,9 +2,9 @@
 //! `acks=0` even at their broker.
 
 use super::Notice;
-use crate::assessment::SLOW;
 use highwater_protocol::{Micros, Offset, PartitionId, Time};
 use highwater_scenario::Names;
+use highwater_sim::ledger::harms::SLOW;
 use highwater_sim::ledger::{Answer, Interval, Ledger, RecordRun, polling};
 use highwater_sim::{Run, Series};
 

@@ -1,11 +1,11 @@
 //! The repairs beyond [`Run::repairs`]: those of clients, of settings, of disks and of slowness.
 
-use crate::throttled::Throttled;
 use crate::why::{ConfigChanges, FaultKind, Faults, Setting};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::metadata::{ConfigKey, ConfigResource};
 use highwater_protocol::throttle::{LISTS, Throttle};
 use highwater_protocol::{Acks, PartitionId, order};
+use highwater_sim::ledger::harms::Throttled;
 use highwater_sim::ledger::{Ledger, Outages};
 use highwater_sim::schedule::{Client, ClientVerb};
 use highwater_sim::{Action, Run};
@@ -87,7 +87,7 @@ pub(super) fn new_disks(run: &Run, repairs: &[Action]) -> Vec<Action> {
 }
 
 /// The wanted actions that would undo one of the script's, and that haven't followed it yet.
-fn not_undone(run: &Run, is_wanted: impl Fn(&Action) -> bool) -> Vec<Action> {
+pub(crate) fn not_undone(run: &Run, is_wanted: impl Fn(&Action) -> bool) -> Vec<Action> {
     let mut open = Vec::new();
     for timed in run.schedule().actions.iter().take_while(|timed| timed.at <= run.now()) {
         open.retain(|undo| *undo != timed.action);

@@ -37,7 +37,7 @@ impl Bug {
         Bug::NewerBatches,
     ];
 
-    pub(super) fn named_by(because: &Because) -> Option<Bug> {
+    pub(crate) fn named_by(because: &Because) -> Option<Bug> {
         use InTransaction::{LateRequest, LateWrite, MarkerSkipped};
         Some(match because {
             Because::TooFarBehind { .. } => Bug::LagInRecords,

@@ -1,6 +1,7 @@
 //! When no controller could act, and why.
 
-use super::{Because, Fault, Reason, Row, Subject, What, Why};
+use super::{Because, Fault, Reason, Subject, What, Why};
+use crate::diagnosis::Rule;
 use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_sim::history::{Interval, merged};
 use highwater_sim::ledger::{DELAY, clipped};
@@ -80,7 +81,7 @@ impl Why<'_> {
     pub(crate) fn has_waited_for_controllers(&self) -> bool {
         let outages = self.known_causes().into_iter().flat_map(|causes| &causes.outages);
         let mut waits = outages.flat_map(|(_, phases)| phases).flat_map(|phase| &phase.chain);
-        waits.any(|wait| Row::of_wait(wait.kind) == Some(Row::Quorum))
+        waits.any(|wait| Rule::of_wait(wait.kind) == Some(Rule::Quorum))
     }
 
     /// What a time without a controller means, and the faults behind it.

@@ -52,7 +52,7 @@ impl Why<'_> {
 
     /// Whether a change leaves a partition without a leader only until the controller's next step:
     /// with ZooKeeper, a member of the ISR is live.
-    pub(super) fn is_first_step(&self, change: &Change) -> bool {
+    pub(crate) fn is_first_step(&self, change: &Change) -> bool {
         let is_live = |member: &NodeId| self.eligibility(*member, change) == Eligibility::Valid;
         !self.features().kraft
             && change.after.leader.is_none()

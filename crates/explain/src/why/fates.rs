@@ -19,8 +19,8 @@ pub struct Group {
 
 /// Records of one producer that went the same way.
 #[derive(Clone, Debug)]
-pub(super) struct Records {
-    pub(super) producer: usize,
+pub(crate) struct Records {
+    pub(crate) producer: usize,
     /// Ascending by value.
     pub(super) runs: Vec<RecordRun>,
     pub(super) held: Held,
@@ -35,7 +35,7 @@ pub(super) struct Held {
 }
 
 impl Records {
-    pub(super) fn runs(&self) -> &[RecordRun] {
+    pub(crate) fn runs(&self) -> &[RecordRun] {
         &self.runs
     }
 
@@ -195,7 +195,7 @@ fn similar(a: &RecordRun, b: &RecordRun) -> bool {
 
 impl Why<'_> {
     /// The records that a subject is about, or the subject of a [`Group`].
-    pub(super) fn records(&self, subject: &Subject) -> Option<&Records> {
+    pub(crate) fn records(&self, subject: &Subject) -> Option<&Records> {
         let (part, group, count) = self.part_and_group(subject)?;
         Some(if count == part.count() { part } else { group })
     }
@@ -232,7 +232,7 @@ impl Why<'_> {
     }
 
     /// The subject and the numbers of a [`Group`].
-    pub(super) fn whole(&self, subject: &Subject) -> (Subject, Vec<(u64, u64)>) {
+    pub(crate) fn whole(&self, subject: &Subject) -> (Subject, Vec<(u64, u64)>) {
         let (mut whole, mut values) = (subject.clone(), Vec::<(u64, u64)>::new());
         if let Some((_, group)) = self.losses_of(subject)
             && let What::Lost { first, count, .. } | What::AtRisk { first, count, .. } =

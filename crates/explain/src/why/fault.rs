@@ -1,6 +1,5 @@
 //! What happened to nodes and links, from when to when.
 
-use crate::rolling::became;
 use highwater_protocol::{FactId, Micros, NodeId, Time};
 use highwater_sim::history::Interval;
 use highwater_sim::schedule::{
@@ -82,7 +81,38 @@ impl FaultKind {
             Action::FailLogDir { node, dir } if is_needed(schedule, node, dir) => {
                 FaultKind::LogDirFailed(node)
             }
-            _ => return None,
+            // These have no length. `of_disk` and `Faults::of` have them.
+            Action::FailLogDir { .. }
+            | Action::Wipe(_)
+            | Action::ReplaceLogDir { .. }
+            | Action::LoseTail { .. }
+            | Action::FillDisk { .. }
+            // It only makes the next start count as unclean.
+            | Action::DeleteShutdownFile(_)
+            // Repairs. A usual speed ends a slowdown.
+            | Action::Start(_)
+            | Action::Resume(_)
+            | Action::Heal(_)
+            | Action::HealAll
+            | Action::HealConnections(_)
+            | Action::FreeDisk { .. }
+            | Action::SlowDisk(..)
+            | Action::SlowBroker(..)
+            // The administrator's requests
+            | Action::ElectLeaders { .. }
+            | Action::SetTopicConfig { .. }
+            | Action::SetClusterConfig { .. }
+            | Action::Reassign { .. }
+            | Action::Throttle(_)
+            | Action::CreateTopic(_)
+            | Action::DeleteTopic(_)
+            | Action::GrowTopic { .. }
+            // The clients' work. `on_node` has turned their faults into those of their nodes.
+            | Action::Produce { .. }
+            | Action::SetRate { .. }
+            | Action::SetConsuming { .. }
+            | Action::Client(..)
+            | Action::Program(_) => return None,
         })
     }
 
@@ -112,6 +142,20 @@ impl FaultKind {
             | FaultKind::LostTail(node) => Some(node),
             FaultKind::Cut(_) | FaultKind::Slowed(..) => None,
         }
+    }
+
+    pub(crate) fn is_planned(self) -> bool {
+        matches!(self, FaultKind::Stopped(_) | FaultKind::Restarted(_))
+    }
+
+    /// Whether its node does nothing while it lasts.
+    pub(crate) fn stops_process(self) -> bool {
+        use FaultKind::{Crashed, LostPower, Paused};
+        self.is_planned() || matches!(self, Crashed(_) | LostPower(_) | Paused(_))
+    }
+
+    pub(crate) fn takes_records(self) -> bool {
+        matches!(self, FaultKind::Wiped(_) | FaultKind::LostTail(_))
     }
 
     /// Whether it only takes longer, and nothing is in the way.
@@ -254,7 +298,7 @@ impl Faults {
             *next = later.find(|at| kind.is_ended_by(&done[*at].action)).unwrap_or(done.len());
             let end = done.get(*next);
             let until = match kind {
-                FaultKind::Restarted(node) => became(run.history(), node, Process::Starting, *time),
+                FaultKind::Restarted(node) => run.history().became(node, Process::Starting, *time),
                 _ => end.map(|end| end.time),
             };
             all.push(Fault { action: *index, fact: *fact, time: *time, until, kind });
@@ -276,6 +320,14 @@ impl Faults {
     /// The same faults; where several stood in the way, those of these actions are chosen.
     pub(crate) fn preferring(&self, confirmed: &[u32]) -> Faults {
         Faults { confirmed: confirmed.to_vec(), ..self.clone() }
+    }
+
+    /// Those of all kinds, ascending by time.
+    pub(crate) fn in_order(&self) -> Vec<Fault> {
+        let mut all = [&self.all[..], &self.disks, &self.fills].concat();
+        highwater_protocol::order::sort_by_key(&mut all, |fault| (fault.time, fault.action));
+        all.dedup_by_key(|fault| fault.action);
+        all
     }
 
     pub(crate) fn of_action(&self, index: u32) -> Option<Fault> {

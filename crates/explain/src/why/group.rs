@@ -10,11 +10,11 @@ mod records;
 pub use reason::InGroup;
 
 use super::{Because, Reason, Subject, What, Why};
-use crate::standing::{Standing, owner_at};
 use highwater_protocol::config::CommitMode;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{FactId, Micros, NodeId, PartitionId, Time};
 use highwater_sim::history::{GroupHistory, GroupPartition, Interval};
+use highwater_sim::ledger::harms::{GroupHealth, SLOW, owner_at};
 use highwater_sim::ledger::{DELAY, GroupLedger, Ledger, total};
 use highwater_sim::waits::{Outage, Waiter};
 
@@ -22,12 +22,12 @@ use highwater_sim::waits::{Outage, Waiter};
 #[derive(Debug)]
 pub(super) struct Account {
     ledger: GroupLedger,
-    standing: Standing,
+    health: GroupHealth,
 }
 
-pub(super) fn accounts(ledger: &Ledger, standings: Vec<Standing>) -> Vec<Account> {
-    let each = ledger.groups.iter().cloned().zip(standings);
-    each.map(|(ledger, standing)| Account { ledger, standing }).collect()
+pub(super) fn accounts(ledger: &Ledger, health: &[GroupHealth]) -> Vec<Account> {
+    let each = ledger.groups.iter().cloned().zip(health.iter().cloned());
+    each.map(|(ledger, health)| Account { ledger, health }).collect()
 }
 
 impl From<InGroup> for Reason {
@@ -67,7 +67,7 @@ impl Why<'_> {
         let mut subjects = Vec::new();
         for ((group, _), history) in self.run.schedule().groups().zip(&self.run.history().groups) {
             let scopes = history.partitions.iter().filter_map(|it| self.scope(group, it.partition));
-            match self.reading.groups[usize::from(group.0)].standing.never_read {
+            match self.reading.groups[usize::from(group.0)].health.never_read {
                 Some(time) => {
                     let (until, what) = (Some(self.run.now()), What::GroupNeverRead { group });
                     subjects.push(Subject { time, until, fact: None, partition: None, what });
@@ -122,7 +122,7 @@ impl Scope<'_> {
 
     /// What happened to records and to the committed offset.
     fn records(&self) -> Vec<Subject> {
-        let (Account { ledger, standing }, group) = (self.account, self.group);
+        let (Account { ledger, health }, group) = (self.account, self.group);
         let (id, now, mut all) = (self.own.partition, self.why.run.now(), Vec::new());
         for skip in ledger.skipped.iter().filter(|it| it.offsets.partition == id) {
             let (offsets, records) = (skip.offsets.bounds(), skip.offsets.count());
@@ -142,11 +142,11 @@ impl Scope<'_> {
             let time = self.elected_below(offsets.0, now).map_or(now, |change| change.time);
             all.push(self.subject(time, None, None, what));
         }
-        for rewind in standing.rewinds.iter().filter(|it| it.partition == id) {
+        for rewind in health.rewinds.iter().filter(|it| it.partition == id) {
             let what = What::OffsetWentBack { group, from: rewind.from, to: rewind.to };
             all.push(self.subject(rewind.time, None, Some(rewind.fact), what));
         }
-        for &(_, committed, end) in standing.beyond.iter().filter(|it| it.0 == id) {
+        for &(_, committed, end) in health.beyond.iter().filter(|it| it.0 == id) {
             all.push(self.subject(
                 now,
                 None,
@@ -159,7 +159,7 @@ impl Scope<'_> {
 
     /// When it didn't get on. Outages with hardly a record between them are one subject.
     fn waits(&self) -> Vec<Subject> {
-        let (standing, group) = (&self.account.standing, self.group);
+        let (health, group) = (&self.account.health, self.group);
         let (id, mut all) = (self.own.partition, Vec::new());
         let follows = |one: &Interval, next: &Interval| next.0.since(one.1) <= DELAY;
         for series in self.outages().chunk_by(follows) {
@@ -169,11 +169,11 @@ impl Scope<'_> {
             let what = What::GroupStopped { group, consumer, idle, outages };
             all.push(self.subject(from, Some(to), None, what));
         }
-        for &(_, (from, to)) in standing.stuck.iter().filter(|it| it.0 == id) {
+        for &(_, (from, to)) in health.stuck.iter().filter(|it| it.0 == id) {
             let what = What::CommitsStuck { group, offset: self.own.committed_at(from) };
             all.push(self.subject(from, Some(to), None, what));
         }
-        for &(_, records) in standing.behind.iter().filter(|it| it.0 == id) {
+        for &(_, records) in health.behind.iter().filter(|it| it.0 == id) {
             let what = What::GroupBehind { group, records };
             all.push(self.subject(self.why.run.now(), None, None, what));
         }
@@ -214,7 +214,7 @@ impl Scope<'_> {
                 vec![InGroup::SlowProcessing { member, each }.into()]
             }
             owner => {
-                let since = Time(now.0.saturating_sub(crate::assessment::SLOW.0));
+                let since = Time(now.0.saturating_sub(SLOW.0));
                 let mut reasons = self.waited(Waiter::Group, (since, now));
                 if let Some(config) = owner.map(|(member, _)| self.config(member))
                     && reasons.is_empty()

@@ -96,7 +96,7 @@ impl Why<'_> {
     }
 
     /// Only what happened to nodes and links, and what people asked for, behind a change.
-    pub(super) fn faults_behind(&self, change: &Change) -> Vec<Reason> {
+    pub(crate) fn faults_behind(&self, change: &Change) -> Vec<Reason> {
         let mut reasons = self.trigger(change);
         reasons.retain(|reason| {
             matches!(reason.because, Because::Fault(_) | Because::Asked)
@@ -265,7 +265,7 @@ impl Why<'_> {
     }
 
     /// What a newer rule would have asked for, and the joining replica did not have.
-    pub(super) fn wrongly_joined(&self, change: &Change) -> Vec<Reason> {
+    pub(crate) fn wrongly_joined(&self, change: &Change) -> Vec<Reason> {
         let mut reasons = Vec::new();
         let proposed = self.expansion_proposed(change);
         let proposed = proposed.filter(|(.., (_, replica, _))| change.after.isr.contains(replica));

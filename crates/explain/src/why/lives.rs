@@ -210,11 +210,16 @@ impl Why<'_> {
         super::each_once(own.flat_map(|kind| self.life_of(kind, [(producer, records)].into_iter())))
     }
 
-    pub(super) fn life_of_failures(&self) -> Vec<Stage> {
+    pub(crate) fn stages_of_first_harm(&self) -> Vec<Stage> {
+        let records = self.reading.harmed.iter().map(|(of, records)| (*of, records));
+        self.assessment().first_kind().map(|kind| self.life_of(kind, records)).unwrap_or_default()
+    }
+
+    pub(crate) fn life_of_failures(&self) -> Vec<Stage> {
         self.life_of(Kind::Failed, self.reading.failed.iter().map(|(of, records)| (*of, records)))
     }
 
-    pub(super) fn life_of<'r>(
+    pub(crate) fn life_of<'r>(
         &self,
         kind: Kind,
         records: impl Iterator<Item = (usize, &'r RecordRun)>,

@@ -15,7 +15,7 @@ use highwater_sim::{Fact, PartitionHistory, ReplicaHistory, Run, TraceEvent};
 
 /// A change of a partition's registration.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Change<'a> {
+pub(crate) struct Change<'a> {
     pub time: Time,
     pub fact: FactId,
     pub partition: PartitionId,
@@ -173,13 +173,13 @@ impl<'a> Why<'a> {
     }
 
     /// The changes of a partition, in order of time.
-    pub(super) fn changes(&self, of: PartitionId) -> impl DoubleEndedIterator<Item = Change<'a>> {
+    pub(crate) fn changes(&self, of: PartitionId) -> impl DoubleEndedIterator<Item = Change<'a>> {
         let changes = self.partition(of).map(|history| &history.changes[..]).unwrap_or_default();
         (0..changes.len()).map(|index| Change::of(changes, index))
     }
 
     /// The last change up to a time for which `is_it` holds.
-    pub(super) fn last_change(
+    pub(crate) fn last_change(
         &self,
         partition: PartitionId,
         until: Time,
@@ -204,7 +204,7 @@ impl<'a> Why<'a> {
         own.replicas.into_iter().find(|replica| replica.partition == id)
     }
 
-    pub(super) fn log_end(&self, partition: PartitionId, broker: NodeId, time: Time) -> Offset {
+    pub(crate) fn log_end(&self, partition: PartitionId, broker: NodeId, time: Time) -> Offset {
         let replica = self.replica(partition, broker);
         replica.and_then(|replica| replica.log_end_offset.at(time)).unwrap_or(0)
     }

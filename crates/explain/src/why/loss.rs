@@ -351,7 +351,7 @@ impl Why<'_> {
 }
 
 /// The time from the first of both to the last.
-pub(super) fn both(a: Span, b: Span) -> Span {
+pub(crate) fn both(a: Span, b: Span) -> Span {
     (a.0.min(b.0), a.1.max(b.1))
 }
 

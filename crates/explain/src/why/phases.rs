@@ -242,7 +242,7 @@ impl Why<'_> {
     }
 
     /// The action of the script that has put a node or a link into a state.
-    pub(super) fn fault_of(&self, wait: &Wait, time: Time) -> Option<Fault> {
+    pub(crate) fn fault_of(&self, wait: &Wait, time: Time) -> Option<Fault> {
         use WaitKind::*;
         let peer = wait.peer().unwrap_or(wait.node);
         match wait.kind {
@@ -263,14 +263,14 @@ impl Why<'_> {
         }
     }
 
-    pub(super) fn timer_setting(&self, wait: &Wait) -> Option<Setting> {
+    pub(crate) fn timer_setting(&self, wait: &Wait) -> Option<Setting> {
         let (key, length) = (wait.setting()?, wait.timeout?.length);
         let is_peers = matches!(
             key,
             "session.timeout.ms" | "max.poll.interval.ms" | "zookeeper.session.timeout.ms"
         ) && wait.kind != WaitKind::Response;
         let owner = wait.peer().filter(|_| is_peers).unwrap_or(wait.node);
-        let default = super::default_of(key);
+        let default = crate::diagnosis::default_of(key);
         let source = match self.run.schedule().broker(owner) {
             _ if default == Some(length) => Source::Default,
             Some(_) => Source::Broker(owner),

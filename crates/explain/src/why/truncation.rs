@@ -224,7 +224,7 @@ impl Why<'_> {
         change.reason(without).then(self.unclean_behind(change))
     }
 
-    pub(super) fn unclean_behind(&self, change: &Change) -> Vec<Reason> {
+    pub(crate) fn unclean_behind(&self, change: &Change) -> Vec<Reason> {
         let mut reasons = if change.is_unclean() { self.election(change) } else { Vec::new() };
         reasons.retain(|reason| matches!(reason.because, Because::UncleanAllowed { .. }));
         reasons

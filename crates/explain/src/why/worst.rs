@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
-use highwater_sim::ledger::harms::{Kind, Rank};
+use highwater_protocol::group::GroupId;
+use highwater_sim::ledger::harms::{Figure, Impact, Kind, Owner, Rank};
 
 use super::{Subject, What, Why};
-use crate::Headline;
 
 /// How bad a subject is, the worst last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -61,35 +61,44 @@ impl Why<'_> {
         self.greatest(|subject| self.harm(subject))
     }
 
-    /// What explains a statement of the verdict best; `None` if it is about no harm.
-    pub fn about(&self, statement: &Headline) -> Option<&Subject> {
-        let kind = statement.kind()?;
+    /// What explains the first harm of line one best.
+    #[doc(hidden)]
+    pub fn first_subject(&self) -> Option<&Subject> {
+        self.subject_of(&self.assessment().stated().next()?.impact)
+    }
+
+    pub(crate) fn subject_of(&self, impact: &Impact) -> Option<&Subject> {
         self.greatest(|subject| {
             let client = subject.what.client();
-            let is_its = match (statement, &subject.what) {
-                (
-                    Headline::ReadAndGone(_),
-                    What::Truncated { removed, .. } | What::PowerLost { removed, .. },
-                ) => return Some((true, u64::from(*removed))),
-                (Headline::Group(own), what) => {
-                    what.group().or_else(|| self.group_of(client?)) == Some(own.group)
+            let is_its = match (&impact.figure, &subject.what) {
+                (_, What::Truncated { removed, .. } | What::PowerLost { removed, .. }) => {
+                    return (impact.kind == Kind::ReadAndGone).then_some((true, (*removed).into()));
                 }
-                (Headline::WriteOutage(outage), _) => {
-                    client == Some(self.run.producer_node(outage.client))
+                (_, what) if impact.kind.owner() == Owner::Group && !impact.kind.is_of_output() => {
+                    what.group().or_else(|| self.group_of(client?)) == Some(GroupId(impact.of))
                 }
-                (Headline::WritesStopped { since, .. }, what) => {
+                (Figure::Outages { .. }, _) if impact.kind == Kind::Writes => {
+                    client == Some(self.run.producer_node(impact.of.into()))
+                }
+                (Figure::StoppedSince { since, .. }, what) => {
                     subject.interval().1 >= *since && !matches!(what, What::Late { .. })
                 }
                 _ => true,
             };
-            Some((is_its, self.harm(subject)?.1)).filter(|_| subject.harms().contains(&kind))
+            let has_kind = subject.harms().contains(&impact.kind);
+            Some((is_its, self.harm(subject)?.1)).filter(|_| has_kind)
         })
     }
 
     pub fn harm(&self, subject: &Subject) -> Option<Harm> {
         let (kinds, amount) = subject.share();
-        let rank =
-            self.reading.harms.iter().map(|(rank, _)| rank).find(|rank| kinds.contains(&rank.1));
+        let rank = self
+            .assessment()
+            .harms
+            .ranked
+            .iter()
+            .map(|(rank, _)| rank)
+            .find(|rank| kinds.contains(&rank.1));
         let is_internal = subject.partition.is_some_and(|id| self.run.history().is_internal(id));
         (!kinds.is_empty() && !is_internal).then_some(Harm(rank.copied().map(Reverse), amount))
     }

@@ -1,7 +1,5 @@
 //! The story of a run, as programs read it.
 
-use highwater_explain::Assessment;
-use highwater_explain::headline::Totals;
 use highwater_explain::message::Sentences;
 use highwater_explain::message::story::{Further, Step, StoryWriter};
 use highwater_explain::why::Why;
@@ -17,7 +15,7 @@ pub(super) struct StoryReport {
     reason: String,
     /// The name of that setting, or `null`.
     setting: Option<&'static str>,
-    /// At most six, in order of time.
+    /// In order of time: at most six, unless each is a tenth of the harm.
     steps: Vec<StoryStepReport>,
     /// Each further harm with its reason, the worst first.
     further: Vec<String>,
@@ -41,9 +39,8 @@ struct StoryStepReport {
 
 impl StoryReport {
     pub(super) fn new(why: &Why<'_>, sentences: &Sentences) -> StoryReport {
-        let (run, ledger) = (why.run(), why.run().ledger());
-        let assessment = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
-        let story = StoryWriter::new(why, sentences, &assessment).story(&ledger);
+        why.causes();
+        let story = StoryWriter::new(why, sentences).story();
         let step =
             |Step { when, text, .. }| StoryStepReport { from_us: when.0.0, to_us: when.1.0, text };
         StoryReport {

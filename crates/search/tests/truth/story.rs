@@ -4,8 +4,8 @@ use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::Verdict;
 use highwater_explain::causes::Kind;
 use highwater_explain::counterfactual::{AdviceWriter, Advisor, Change, Measure, Work};
+use highwater_explain::diagnosis::{RootCause, Rule, WaitCause};
 use highwater_explain::message::story::{Step, sentences_of};
-use highwater_explain::why::{Root, Row};
 use highwater_protocol::{Acks, Micros, NodeId, Time};
 use highwater_scenario::{Lang, presets};
 use highwater_sim::waits::WaitKind;
@@ -15,7 +15,7 @@ use highwater_trials::pool;
 /// `why` ends with a line of so many words on how to get more.
 const FOOTER_WORDS: usize = 6;
 
-fn script(seed: u64) -> String {
+pub fn script(seed: u64) -> String {
     use scripts::*;
     let all = [script, with_group, with_racks, with_administrator, with_transactions, with_limits];
     all[seed as usize % all.len()](seed)
@@ -81,7 +81,7 @@ fn answers_are_short_and_say_nothing_twice() {
     {
         eprintln!("all, examples, random: {medians:?}; at most {:?}", lengths.iter().max());
     }
-    assert!(medians[0] <= 130 && medians[1] <= 130, "{medians:?}");
+    assert!(medians[0] <= 130 && medians[1] <= 120, "{medians:?}");
 }
 
 /// The brokers that a text says something of: 2 for `Broker 2 crashed`.
@@ -111,7 +111,9 @@ fn steps(case: &Case, verdict: &Verdict, claims: &mut Claims) {
         for node in brokers(text, "became leader").chain(brokers(text, "took over")) {
             claims.check("a leader", changes.iter().any(|it| it[1].leader == Some(node)), &shown);
         }
-        for (verb, has, lacks) in [("left the ISR", 0, 1), ("joined the ISR", 1, 0)] {
+        for (verb, has, lacks) in
+            [("left the ISR", 0, 1), ("joined the ISR", 1, 0), ("rejoined the ISR", 1, 0)]
+        {
             for node in brokers(text, verb) {
                 let mut all = changes.iter();
                 let is_true =
@@ -122,33 +124,36 @@ fn steps(case: &Case, verdict: &Verdict, claims: &mut Claims) {
     }
 }
 
-/// What a row says beyond its phases and stages, which have checks of their own.
-fn holds(case: &Case, root: &Root) -> bool {
+/// What a rule says beyond its phases and stages, which have checks of their own.
+fn holds(case: &Case, cause: &RootCause) -> bool {
     let (history, schedule) = (case.run.history(), &case.plan.schedule);
     let producers = || schedule.producers.iter().map(|own| &own.config);
     let state = |id, time| &history.partition(id).unwrap().changes_until(time).last().unwrap().2;
-    match (root.row, &root.wait) {
-        (Row::UncleanElection, _) => history.partitions.iter().any(|own| {
+    match (cause.rule, &cause.wait) {
+        (Rule::UncleanElection, _) => history.partitions.iter().any(|own| {
             own.changes.windows(2).any(|pair| {
                 let (before, after) = (&pair[0].2.registration, &pair[1].2.registration);
                 after.leader.is_some_and(|leader| !before.isr.contains(&leader))
             })
         }),
-        (Row::WeakAcks | Row::Deposed, _) => producers().any(|own| own.acks != Acks::All),
-        (Row::NoIdempotence, _) => producers().any(|own| !own.enable_idempotence),
-        (Row::KnownBug, _) => root.bug.is_some() || root.kind == Some(Kind::Diverged),
-        (Row::NoSpare, Some((obstacle, _))) => obstacle.holds.iter().any(|hold| {
-            let replicas = || state(hold.partition(), hold.phase.seen).registration.replicas.len();
-            hold.wait.as_ref().is_some_and(|wait| {
+        (Rule::WeakAcks | Rule::Deposed, _) => producers().any(|own| own.acks != Acks::All),
+        (Rule::NoIdempotence, _) => producers().any(|own| !own.enable_idempotence),
+        (Rule::KnownBug, _) => cause.bug.is_some() || cause.kind == Some(Kind::Diverged),
+        (Rule::NoSpare, Some(WaitCause { obstacle, .. })) => obstacle.phases.iter().any(|phase| {
+            let replicas =
+                || state(phase.partition(), phase.phase.seen).registration.replicas.len();
+            phase.wait.as_ref().is_some_and(|wait| {
                 wait.kind == WaitKind::InternalTopic || replicas() as u64 <= wait.number.max(1)
             })
         }),
-        (Row::Deleted, Some((_, hold))) => case.run.metadata().has_deleted(hold.partition()),
-        (Row::Hurried, Some((obstacle, hold))) => {
+        (Rule::Deleted, Some(WaitCause { phase, .. })) => {
+            case.run.metadata().has_deleted(phase.partition())
+        }
+        (Rule::Hurried, Some(WaitCause { obstacle, phase, .. })) => {
             obstacle.hurried.is_some_and(|(stop, missing)| {
                 let action = &schedule.actions[stop.action as usize].action;
                 matches!(action, Action::Stop(_) | Action::Restart { .. })
-                    && !state(hold.partition(), stop.time).registration.isr.contains(&missing)
+                    && !state(phase.partition(), stop.time).registration.isr.contains(&missing)
             })
         }
         _ => true,
@@ -159,17 +164,17 @@ fn statements(case: &Case, claims: &mut Claims) {
     let verdict = case.verdict();
     let (story, writer) = (verdict.story(), verdict.writer());
     steps(case, &verdict, claims);
-    for root in &writer.diagnosis().roots {
-        claims.check("a row", holds(case, root), &(root.kind, root.row, &story.reason));
+    for cause in writer.diagnosis().harms.iter().flat_map(|harm| &harm.causes) {
+        claims.check("a rule", holds(case, cause), &(cause.kind, cause.rule, &story.reason));
     }
-    for root in &writer.diagnosis().roots {
-        let first = writer.diagnosis().of(root.kind).next() == Some(root);
-        let reason = root.kind.filter(|_| first).and_then(|kind| writer.reason_for(kind));
-        if let Some((_, hold)) = &root.wait
+    for cause in writer.diagnosis().harms.iter().flat_map(|harm| &harm.causes) {
+        let first = writer.diagnosis().causes(cause.kind).first() == Some(cause);
+        let reason = cause.kind.filter(|_| first).and_then(|kind| writer.reason_for(kind));
+        if let Some(WaitCause { phase, .. }) = &cause.wait
             && reason.is_some_and(|text| text.contains("has only one replica"))
         {
-            let own = case.run.history().partition(hold.partition()).unwrap();
-            let (.., change) = own.changes_until(hold.phase.seen).last().unwrap();
+            let own = case.run.history().partition(phase.partition()).unwrap();
+            let (.., change) = own.changes_until(phase.phase.seen).last().unwrap();
             claims.check("one replica", change.registration.replicas.len() == 1, &story.reason);
         }
     }

@@ -158,7 +158,7 @@ fn words(verdict: &Verdict, cause: &Cause, faults: &[Fault], claims: &mut Claims
         );
     }
     let writer = verdict.writer();
-    let roots = writer.diagnosis().obstacles.iter().flat_map(|own| &own.faults);
+    let roots = writer.diagnosis().obstacles.iter().flat_map(|own| own.faults());
     let roots: Vec<u32> = roots.map(|fault| fault.action).collect();
     let idle = causes.lines(&causes.found.bystanders);
     for fault in faults.iter().filter(|it| idle.contains(&it.line) && has(&story.told, it)) {

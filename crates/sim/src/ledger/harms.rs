@@ -1,9 +1,23 @@
 //! Internal, and no part of the released interface: what went wrong in a run, for whom, and in
 //! which records or stretches of time.
 
+mod groups;
+mod impact;
+mod kind;
+mod operations;
 mod ranking;
+mod slow;
+mod throttled;
 
-pub use ranking::{Rank, ranked};
+pub use groups::{Failure, GroupHealth, Rewind, owner_at};
+pub use impact::{Figure, Impact};
+pub use kind::{Aspect, Family, Kind, Owner, Severity, Unit};
+pub use operations::Operation;
+pub use ranking::Rank;
+pub use slow::{SLOW, slow_writes};
+pub use throttled::Throttled;
+
+use impact::Impacts;
 
 use super::{
     Answer, DELAY, Interval, Ledger, Offsets, Outages, OutputLedger, RecordRun, TransactionFate,
@@ -12,113 +26,59 @@ use crate::recording::trace::TraceEvent;
 use crate::run::Run;
 use highwater_protocol::{Event, Offset, PartitionId, Time, order};
 
-/// The kinds of harm. This order breaks the ties of [`ranked`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Kind {
-    Lost,
-    /// A group went past records without processing them.
-    Skipped,
-    /// A group committed past inputs that aren't in its output.
-    Unwritten,
-    /// Records are visible although their transaction wasn't committed.
-    Exposed,
-    AtRisk,
-    /// A transaction will never get its marker.
-    Hanging,
-    /// No member of a group got as far as reading.
-    NeverRead,
-    Diverged,
-    Duplicated,
-    /// Inputs are in a group's output more than once.
-    WrittenAgain,
-    Reordered,
-    /// A consumer without a group went past records.
-    Missed,
-    MemberFailed,
-    /// A group starts over at the same offset again and again.
-    Loop,
-    /// A transactional producer got an error after which it can't go on.
-    ProducerFailed,
-    Repeated,
-    /// A group processed records after later ones.
-    ProcessedOutOfOrder,
-    /// Records were refused or timed out.
-    Failed,
-    /// A producer's outage.
-    Writes,
-    /// The outage of a consumer without a group.
-    Reads,
-    /// A group's outage.
-    Idle,
-    /// A consumer read records of aborted transactions.
-    ReadAborted,
-    /// Acknowledged records were aborted against their application's will.
-    Aborted,
-    OffsetWentBack,
-    OffsetBeyondEnd,
-    /// Writes never stopped, but took far too long.
-    Slow,
-    CommitsStuck,
-    /// A group doesn't keep up.
-    Behind,
-    Leaderless,
-    /// A consumer without a group read records that no longer exist.
-    ReadAndGone,
-    ProcessedAndGone,
-    /// A rolling restart or a reassignment had not finished when the run ended.
-    Unfinished,
+/// The harms of a run, with all that was read on the way to them.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Harms {
+    /// The worst first.
+    pub ranked: Vec<(Rank, Harm)>,
+    /// In the same order. A harm has none if another one says it all. Writes can have two.
+    pub impacts: Vec<Impact>,
+    /// By group id.
+    pub groups: Vec<GroupHealth>,
+    pub operations: Vec<Operation>,
+}
+
+impl Harms {
+    pub fn new(run: &Run, ledger: &Ledger) -> Harms {
+        let groups = GroupHealth::of(run, ledger);
+        let operations = Operation::unfinished(run);
+        let ranked = ranking::ranked(run, ledger, find(run, ledger, &groups, &operations));
+        let reader = Impacts { run, ledger, groups: &groups };
+        let impacts = ranked.iter().flat_map(|(_, harm)| reader.of(harm)).collect();
+        Harms { ranked, impacts, groups, operations }
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &Harm> + Clone {
+        self.ranked.iter().map(|(_, harm)| harm)
+    }
+
+    pub fn get(&self, kind: Kind) -> Option<&Harm> {
+        self.iter().find(|harm| harm.kind == kind)
+    }
+
+    pub fn is_stated(&self, kind: Kind) -> bool {
+        self.impacts.iter().any(|impact| impact.kind == kind)
+    }
+
+    /// The harms that have an impact.
+    pub fn stated(&self) -> impl Iterator<Item = &(Rank, Harm)> {
+        self.ranked.iter().filter(|(_, harm)| self.is_stated(harm.kind))
+    }
+
+    /// The harm of a verdict's first line, cut down to the parts that its figure is about. A real
+    /// program's harm goes first.
+    pub fn worst(&self, run: &Run, ledger: &Ledger) -> Option<(Harm, Figure)> {
+        if let Some(harm) = of_program(run, ledger) {
+            let figure = Figure::Amount(harm.amount());
+            return Some((harm, figure));
+        }
+        let impact = self.impacts.first()?;
+        let parts = impact.parts(self.get(impact.kind)?, run.now());
+        Some((Harm { kind: impact.kind, parts }, impact.figure.clone()))
+    }
 }
 
 impl Kind {
-    /// Whether it consists of stretches of time, not of records or of a state.
-    pub fn is_time(self) -> bool {
-        use Kind::{CommitsStuck, Idle, Leaderless, Reads, Writes};
-        matches!(self, Writes | Reads | Idle | CommitsStuck | Leaderless)
-    }
-
-    /// Whether it is one of [`of_delivery`] that belongs to a group, and not to a producer.
-    pub fn is_of_output(self) -> bool {
-        matches!(self, Kind::Unwritten | Kind::WrittenAgain | Kind::ProcessedOutOfOrder)
-    }
-
-    /// Its name in the JSON.
-    pub fn name(self) -> &'static str {
-        match self {
-            Kind::Lost => "lost",
-            Kind::Skipped => "skipped",
-            Kind::AtRisk => "at_risk",
-            Kind::NeverRead => "never_read",
-            Kind::Diverged => "diverged",
-            Kind::Duplicated => "duplicated",
-            Kind::Missed => "missed",
-            Kind::MemberFailed => "member_failed",
-            Kind::Loop => "looping",
-            Kind::Repeated => "repeated",
-            Kind::Failed => "failed",
-            Kind::Writes => "writes",
-            Kind::Reads => "reads",
-            Kind::Idle => "idle",
-            Kind::OffsetWentBack => "offset_went_back",
-            Kind::OffsetBeyondEnd => "offset_beyond_end",
-            Kind::Reordered => "reordered",
-            Kind::Slow => "slow",
-            Kind::CommitsStuck => "commits_stuck",
-            Kind::Behind => "behind",
-            Kind::Leaderless => "leaderless",
-            Kind::ReadAndGone => "read_and_gone",
-            Kind::ProcessedAndGone => "processed_and_gone",
-            Kind::Unfinished => "unfinished",
-            Kind::Unwritten => "unwritten",
-            Kind::Exposed => "exposed",
-            Kind::Hanging => "hanging",
-            Kind::WrittenAgain => "written_again",
-            Kind::ProducerFailed => "producer_failed",
-            Kind::ProcessedOutOfOrder => "processed_out_of_order",
-            Kind::ReadAborted => "read_aborted",
-            Kind::Aborted => "aborted",
-        }
-    }
-
     /// Whether these records of a producer have such a harm.
     pub fn selects(self, run: &Run, producer: usize, records: &RecordRun) -> bool {
         let schedule = run.schedule();
@@ -213,14 +173,24 @@ impl Harm {
         (!parts.is_empty()).then_some(Harm { kind, parts })
     }
 
+    /// The parts of each producer, consumer or group.
+    pub fn by_owner(&self) -> impl DoubleEndedIterator<Item = &[Part]> {
+        self.parts.chunk_by(|one, next| one.of == next.of)
+    }
+
     /// Records, or microseconds summed over clients and partitions.
     pub fn amount(&self) -> u64 {
         self.parts.iter().map(|part| part.amount).sum()
     }
 }
 
-/// The harms that the ledger shows.
+/// The harms alone, in the order of their kinds.
 pub fn of(run: &Run, ledger: &Ledger) -> Vec<Harm> {
+    find(run, ledger, &GroupHealth::of(run, ledger), &Operation::unfinished(run))
+}
+
+fn find(run: &Run, ledger: &Ledger, health: &[GroupHealth], operations: &[Operation]) -> Vec<Harm> {
+    let slow = (0..ledger.producers.len() as u16).filter_map(|of| slow_writes(run, ledger, of));
     let records = |kind| records(run, ledger, kind, &|_| true);
     let missed = (0..).zip(&ledger.consumers).flat_map(|(of, own)| {
         own.missed.iter().map(move |(id, records)| Part::state(of, Some(*id), *records))
@@ -240,8 +210,10 @@ pub fn of(run: &Run, ledger: &Ledger) -> Vec<Harm> {
         Harm::new(Kind::Diverged, diverged.map(|it| Part::state(0, Some(it.partition), 1))),
         leaderless(run, ledger),
         loops(run, ledger),
+        Harm::new(Kind::Slow, slow),
+        Harm::new(Kind::Unfinished, operations.iter().map(|operation| operation.part(run))),
     ];
-    let all = all.into_iter().chain(of_groups(ledger)).flatten();
+    let all = all.into_iter().chain(of_groups(ledger)).chain(groups::harms(run, health)).flatten();
     let mut all: Vec<Harm> = all.chain(of_delivery(run, ledger)).collect();
     order::sort_by_key(&mut all, |harm| harm.kind);
     all

@@ -167,6 +167,15 @@ impl<'a> Chain<'a> {
         // Any other server gives the client an error at its next attempt.
         let metadata = metadata.filter(|wait| is_misled || wait.kind != WaitKind::MetadataAge);
         let _ = is_held || metadata.is_some_and(|wait| self.metadata(wait, id)) || self.add(pause);
+        // Finding the new leader is of no use while that has too few replicas in sync.
+        let mut ahead = self.aside();
+        if leader.is_some_and(|leader| serve(&mut ahead, leader))
+            && ahead.waits.first().is_some_and(|wait| wait.kind == WaitKind::MinIsr)
+        {
+            for wait in ahead.waits {
+                self.add(wait);
+            }
+        }
         true
     }
 

@@ -208,15 +208,7 @@ fn lapsed_session(before: &[Wait], after: &[Wait], now: Time) -> Option<Wait> {
 impl Outage {
     /// The time of waiting that a part of a harm is, if it is one.
     pub fn of(kind: Kind, part: &Part) -> Option<Outage> {
-        let waiter = match kind {
-            Kind::Writes | Kind::Slow => Waiter::Producer(part.of),
-            Kind::Reads => Waiter::Consumer(part.of),
-            Kind::Idle | Kind::NeverRead => Waiter::Group(GroupId(part.of)),
-            Kind::CommitsStuck => Waiter::Commits(GroupId(part.of)),
-            Kind::Leaderless => Waiter::Partition,
-            Kind::Unfinished => Waiter::Operation,
-            _ => return None,
-        };
+        let waiter = Waiter::of(kind, part.of)?;
         Some(Outage { waiter, partition: part.partition?, when: part.when })
     }
 

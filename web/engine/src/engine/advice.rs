@@ -100,7 +100,9 @@ impl Done {
 
     /// What the run came to, worked out when first asked for.
     fn figures(&self) -> &Figures {
-        self.figures.get_or_init(|| Figures::new(&self.run, &self.outcome, &self.ledger))
+        self.figures.get_or_init(|| {
+            Figures::assessed(&self.run, &self.outcome, &self.ledger, &self.assessment)
+        })
     }
 }
 

@@ -50,9 +50,10 @@ impl Done {
     pub fn answer(&self, lang: Lang) -> Option<&Story> {
         let why = self.analysis();
         why.causes()?;
-        Some(self.reasons.stories[lang as usize].get_or_init(|| {
-            StoryWriter::new(&why, &self.sentences(lang), &self.assessment).story(&self.ledger)
-        }))
+        Some(
+            self.reasons.stories[lang as usize]
+                .get_or_init(|| StoryWriter::new(&why, &self.sentences(lang)).story()),
+        )
     }
 
     pub fn deciding_setting(&self) -> Option<&'static str> {

@@ -25,6 +25,7 @@ use highwater_sim::{Fact, History, Ledger, Limit, Outcome, Progress, Recording, 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::ops::Range;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// Events between two looks at the clock in a small cluster: a fraction of a millisecond.
 const EVENTS: u64 = 2_000;
@@ -146,7 +147,8 @@ async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>
     };
     pause().await;
     let reasons = Reasons::new(&run, &ledger);
-    let account = Account::new(&run, &ledger);
+    let assessment = reasons.assessment(&run);
+    let account = Account::with_harms(&run, &ledger, assessment.harms());
     let mut charts = Cache::default();
     let written = first_written(&run);
     charts.read(run.history(), written).await;
@@ -160,7 +162,7 @@ async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>
         records.filter_map(|it| Some((it.place.filter(|_| it.is_lost())?, it.count))).collect();
     Done {
         roster: Rc::new(Roster::new(&run)),
-        assessment: Assessment::new(&run, &totals, &ledger),
+        assessment,
         totals,
         verdicts,
         interesting,
@@ -218,7 +220,7 @@ pub struct Done {
     pub(super) figures: OnceCell<Figures>,
     pub roster: Rc<Roster>,
     pub outcome: Outcome,
-    pub assessment: Assessment,
+    pub assessment: Arc<Assessment>,
     pub totals: Totals,
     pub verdicts: Vec<ExpectReport>,
     /// An interesting instant to show first.

@@ -4,14 +4,16 @@
 use super::run::Done;
 use crate::i18n::Lang;
 use crate::view::{Asked, Place};
-use highwater_explain::Headline;
+use highwater_explain::Assessment;
 use highwater_explain::verdict::{Remark, remarks};
 use highwater_explain::why::{Explanation, Reading, Subject, What, Why, concerns};
 use highwater_protocol::{FactId, NodeId, PartitionId, Time};
 use highwater_sim::Run;
 use highwater_sim::ledger::Ledger;
+use highwater_sim::ledger::harms::Owner;
 use std::cell::OnceCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The explanations of a run, by time: each is made when it is first shown, since of a long run
 /// all of them would take seconds.
@@ -52,6 +54,10 @@ impl Reasons {
         let explained = reading.subjects().iter().map(|_| Default::default()).collect();
         Reasons { reading, explained, stories: Default::default() }
     }
+
+    pub fn assessment(&self, run: &Run) -> Arc<Assessment> {
+        Arc::clone(Why::again(run, Rc::clone(&self.reading)).assessment())
+    }
 }
 
 impl Done {
@@ -59,7 +65,7 @@ impl Done {
         self.reasons.reading.subjects()
     }
 
-    pub(super) fn analysis(&self) -> Why<'_> {
+    pub(crate) fn analysis(&self) -> Why<'_> {
         Why::again(&self.run, Rc::clone(&self.reasons.reading))
     }
 
@@ -137,7 +143,7 @@ impl Done {
     /// worst there is.
     pub fn worst(&self) -> Option<Place> {
         let why = self.analysis();
-        let worst = why.about(self.assessment.headline()).or_else(|| why.worst())?;
+        let worst = why.first_subject().or_else(|| why.worst())?;
         let place = self.subjects().iter().position(|subject| subject == worst)?;
         let time = self.explanation(place).seen_from();
         Some(Place { partition: worst.partition, time, asked: Some(Asked::Place(place)) })
@@ -146,7 +152,7 @@ impl Done {
     /// The partition that took most harm, or this one if it took harm of the same kind.
     pub fn harmed_or_worst(&self, partition: PartitionId) -> PartitionId {
         let why = self.analysis();
-        let worst = why.about(self.assessment.headline()).or_else(|| why.worst());
+        let worst = why.first_subject().or_else(|| why.worst());
         let Some(worst) = worst else { return partition };
         let kind = |subject: &Subject| why.harm(subject).map(|harm| harm.kind());
         let as_bad = |it: &Subject| it.partition == Some(partition) && kind(it) == kind(worst);
@@ -178,9 +184,11 @@ impl Done {
 
     /// The place of what the verdict begins with, if that is about a consumer group.
     fn worst_of_group(&self) -> Option<usize> {
-        let headline @ Headline::Group(_) = self.assessment.headline() else { return None };
+        self.assessment
+            .first_kind()
+            .filter(|it| it.owner() == Owner::Group && !it.is_of_output())?;
         let why = self.analysis();
-        let worst = why.about(headline)?;
+        let worst = why.first_subject()?;
         self.subjects().iter().position(|subject| subject == worst)
     }
 

@@ -93,7 +93,7 @@ impl Snapshot<'_> {
             subject: sentences.subject(subject),
             gist: match is_pending {
                 true => highwater_words::texts(self.lang).cause.pending.to_owned(),
-                false => sentences.reason_in_full(explanation),
+                false => sentences.main_reason(&self.done.analysis(), explanation),
             },
             steps: story.map(|story| self.steps(story)),
             error: subject.what.error().map(|error| meaning(error, self.lang).into()),

@@ -1,7 +1,6 @@
 //! The story of a run as a list of steps.
 
 use highwater_explain::message::story::{Step, Story};
-use highwater_explain::{Headline, Part};
 use highwater_protocol::Time;
 
 use super::Snapshot;
@@ -31,13 +30,7 @@ impl Snapshot<'_> {
             is_now,
         };
         let steps = story.steps.iter().zip(current(story, self.time)).map(step).collect();
-        let assessment = &self.done.assessment;
-        // No harm, so the story lacks it, and yet it is what transactions are for.
-        let is_news = |it: &&Headline| {
-            matches!(it, Headline::ExactlyOnce { .. }) && *it != assessment.headline()
-        };
-        let kept = assessment.about(Part::Data).filter(is_news).map(|it| it.sentence(self.lang));
-        Steps { steps, notes: kept.chain(story.ending(self.lang)).collect() }
+        Steps { steps, notes: story.ending(self.lang) }
     }
 }
 

@@ -20,6 +20,7 @@ pub(super) struct Search {
     found: Option<Shared<Advised>>,
     /// Whether the reader wants all advice, not only the fix.
     thorough: bool,
+    awaits_causes: bool,
     /// Whether there was any harm.
     has_harms: bool,
 }
@@ -72,7 +73,8 @@ impl State {
 
     fn is_looking_for_fix(&self) -> bool {
         let search = &self.search_for_advice;
-        let is_open = search.work.is_some() && search.found.as_ref().is_none_or(|it| !it.knows_fix);
+        let has_begun = search.work.is_some() || search.awaits_causes;
+        let is_open = has_begun && search.found.as_ref().is_none_or(|it| !it.knows_fix);
         !self.is_learning() && (is_open || self.due.contains(&Work::Examine))
     }
 
@@ -116,9 +118,19 @@ impl State {
         let Some(done) = self.done.clone().filter(|_| self.script.runs()) else { return };
         let search = &mut self.search_for_advice;
         search.thorough = thorough;
-        search.work.get_or_insert_with(|| done.advise(&self.script));
         search.found.get_or_insert_with(|| Shared::new(Advised::default()));
-        self.soon(Work::Advise);
+        search.awaits_causes = !done.has_causes();
+        if !search.awaits_causes {
+            search.work.get_or_insert_with(|| done.advise(&self.script));
+            self.soon(Work::Advise);
+        }
+    }
+
+    /// The trials have blamed faults, so the remedies are known.
+    pub(super) fn advise_with_causes(&mut self) {
+        if self.search_for_advice.awaits_causes {
+            self.search(self.search_for_advice.thorough);
+        }
     }
 
     pub(super) fn advise_more(&mut self, spare: &mut dyn FnMut() -> bool) {

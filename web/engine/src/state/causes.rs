@@ -15,6 +15,7 @@ impl State {
         let (Some(inquiry), Some(done)) = (&mut self.inquiry, &self.done) else { return };
         let Some(causes) = inquiry.carry_on(spare) else { return self.soon(Work::FindCauses) };
         done.set_causes(causes);
+        self.advise_with_causes();
         self.inquiry = None;
         self.effects.push(self.roles());
     }

@@ -8,7 +8,7 @@ use crate::scale::length_label;
 use crate::scene::Class;
 use crate::words::says;
 use highwater_protocol::order;
-use highwater_sim::ledger::harms::Kind;
+use highwater_sim::ledger::harms::{Kind, Owner};
 use highwater_sim::ledger::{DELAY, Interval, merged};
 use highwater_words::{Lang, count};
 use std::cmp::Reverse;
@@ -107,7 +107,7 @@ fn add_point(plot: &mut Plot, own: &PartitionAccount, kind: Kind, label: Label) 
     if marks.records.len() == own.point.len() {
         marks.texts = label.texts;
     }
-    if own.groups.len() > 1 && harm::is_of_group(kind) {
+    if own.groups.len() > 1 && kind.owner() == Owner::Group {
         marks.texts.insert(0, says(names.words, names.group(own.groups[0].group), &marks.texts[0]));
     }
     plot.marks.push(Marks { is_point: true, ..marks });

@@ -8,7 +8,8 @@ use highwater_sim::waits::{Wait, WaitKind};
 use super::{Edit, Remedies};
 use crate::counterfactual::settings::{min_insync_replicas, written};
 use crate::counterfactual::{Change, Measure, Owner, groups, racks, shape, storage};
-use crate::why::{Because, Bug, FaultKind, Root, Row, StageKind, Unclean, default_of, each_once};
+use crate::diagnosis::{RootCause, Rule, WaitCause, default_of};
+use crate::why::{Because, Bug, FaultKind, StageKind, Unclean, each_once};
 
 /// The last release that doesn't skip markers (R11.10).
 const BEFORE_SKIPPED_MARKERS: &str = "4.2";
@@ -26,26 +27,26 @@ impl Remedies<'_> {
         !self.schedule().environment.omitted.not_in_release.contains(&key)
     }
 
-    fn unclean(&self, root: &Root, enable: bool) -> Edit {
-        let topic = self.topic(root).map(|topic| topic.name.clone());
+    fn unclean(&self, cause: &RootCause, enable: bool) -> Edit {
+        let topic = self.topic(cause).map(|topic| topic.name.clone());
         Vec::from_iter(topic.map(|topic| Change::UncleanLeaderElection { topic, enable }))
     }
 
-    pub(super) fn no_unclean(&self, root: &Root) -> Edit {
-        match root.because() {
+    pub(crate) fn no_unclean(&self, cause: &RootCause) -> Edit {
+        match cause.because() {
             Some(Because::UncleanAllowed { by: Unclean::Administrator, .. }) => {
                 vec![Change::NoElectUnclean]
             }
-            _ => self.unclean(root, false),
+            _ => self.unclean(cause, false),
         }
     }
 
-    pub(super) fn allow_unclean(&self, root: &Root) -> Edit {
-        if root.waits_for(WaitKind::OutOfSync) { self.unclean(root, true) } else { Vec::new() }
+    pub(crate) fn allow_unclean(&self, cause: &RootCause) -> Edit {
+        if cause.waits_for(WaitKind::OutOfSync) { self.unclean(cause, true) } else { Vec::new() }
     }
 
-    fn minimum(&self, root: &Root, new: impl Fn(u16) -> u16) -> Edit {
-        let change = self.topic(root).and_then(|topic| {
+    fn minimum(&self, cause: &RootCause, new: impl Fn(u16) -> u16) -> Edit {
+        let change = self.topic(cause).and_then(|topic| {
             let value = new(min_insync_replicas(self.schedule(), topic));
             let is_possible = (1..=topic.replication_factor()).contains(&value);
             is_possible.then(|| Change::MinInsyncReplicas { topic: topic.name.clone(), value })
@@ -54,29 +55,37 @@ impl Remedies<'_> {
     }
 
     /// Of three or more replicas, one stays spare.
-    pub(super) fn higher_minimum(&self, root: &Root) -> Edit {
-        let most = self.topic(root).map_or(0, |topic| (topic.replication_factor() - 1).max(2));
-        self.minimum(root, |now| if now < most { now + 1 } else { 0 })
+    pub(crate) fn higher_minimum(&self, cause: &RootCause) -> Edit {
+        let most = self.topic(cause).map_or(0, |topic| (topic.replication_factor() - 1).max(2));
+        self.minimum(cause, |now| if now < most { now + 1 } else { 0 })
     }
 
-    pub(super) fn lower_minimum(&self, root: &Root) -> Edit {
-        let Some(wait) = root.root_wait().filter(|wait| wait.kind == WaitKind::MinIsr) else {
+    pub(crate) fn lower_minimum(&self, cause: &RootCause) -> Edit {
+        let Some(wait) = cause.blocking_wait().filter(|wait| wait.kind == WaitKind::MinIsr) else {
             return Vec::new();
         };
         let value = (wait.peers.len() as u16).max(1);
-        match self.topic(root).is_some_and(|topic| topic.name == "__transaction_state") {
+        match self.topic(cause).is_some_and(|topic| topic.name == "__transaction_state") {
             true => on_cluster("transaction.state.log.min.isr", &value.to_string()),
-            false => self.minimum(root, |_| value),
+            false => self.minimum(cause, |_| value),
         }
     }
 
-    fn replicas(&self, root: &Root, factor: u16) -> Edit {
+    /// Three replicas with a minimum of two, for a topic that needs all three.
+    pub(crate) fn usual_minimum(&self, cause: &RootCause) -> Edit {
+        let mut lower = self.lower_minimum(cause);
+        lower.retain(|change| change.is_usual(self.schedule()));
+        lower
+    }
+
+    fn replicas(&self, cause: &RootCause, factor: u16) -> Edit {
         let schedule = self.schedule();
-        let Some(own) = self.topic(root).filter(|own| own.replication_factor() < factor) else {
+        let Some(own) = self.topic(cause).filter(|own| own.replication_factor() < factor) else {
             return Vec::new();
         };
         let brokers: Vec<u16> = schedule.brokers.iter().map(|spec| spec.id.0).collect();
-        let (topic, before) = (own.name.clone(), own.replication_factor());
+        let topic = own.name.clone();
+        let before = own.replication_factor();
         let new = brokers.iter().max().and_then(|last| shape::free_ids(schedule, *last).next());
         Vec::from_iter(match usize::from(factor) <= brokers.len() {
             true if topic == OFFSETS_TOPIC => {
@@ -88,8 +97,8 @@ impl Remedies<'_> {
     }
 
     /// At least one more than the minimum.
-    pub(super) fn three_replicas(&self, root: &Root) -> Edit {
-        if root.waits_for(WaitKind::InternalTopic) {
+    pub(crate) fn three_replicas(&self, cause: &RootCause) -> Edit {
+        if cause.waits_for(WaitKind::InternalTopic) {
             let keys =
                 ["offsets.topic.replication.factor", "transaction.state.log.replication.factor"];
             let brokers = &self.schedule().brokers.len().to_string();
@@ -102,52 +111,55 @@ impl Remedies<'_> {
             ]
             .concat();
         }
-        let needed = root
-            .root_wait()
-            .filter(|wait| wait.kind == WaitKind::MinIsr && root.row == Row::NoSpare);
-        self.replicas(root, needed.map_or(0, |wait| wait.number as u16 + 1).max(3))
+        let needed = cause
+            .blocking_wait()
+            .filter(|wait| wait.kind == WaitKind::MinIsr && cause.rule == Rule::NoSpare);
+        self.replicas(cause, needed.map_or(0, |wait| wait.number as u16 + 1).max(3))
     }
 
     /// Only on a broker that the script has: a new one would help by being spared.
-    pub(super) fn one_more_replica(&self, root: &Root) -> Edit {
-        let factor = self.topic(root).map_or(0, |topic| topic.replication_factor() + 1);
+    pub(crate) fn one_more_replica(&self, cause: &RootCause) -> Edit {
+        let factor = self.topic(cause).map_or(0, |topic| topic.replication_factor() + 1);
         let has_room = (4..=self.schedule().brokers.len()).contains(&usize::from(factor));
-        if has_room { self.replicas(root, factor) } else { Vec::new() }
+        if has_room { self.replicas(cause, factor) } else { Vec::new() }
     }
 
-    pub(super) fn move_first(&self, root: &Root) -> Edit {
-        Vec::from_iter(self.topic(root).and_then(|topic| shape::reassign(self.schedule(), topic)))
+    pub(crate) fn move_first(&self, cause: &RootCause) -> Edit {
+        Vec::from_iter(self.topic(cause).and_then(|topic| shape::reassign(self.schedule(), topic)))
     }
 
-    pub(super) fn spread(&self, root: &Root) -> Edit {
-        Vec::from_iter(self.topic(root).and_then(|topic| racks::spread(self.schedule(), topic)))
+    pub(crate) fn spread(&self, cause: &RootCause) -> Edit {
+        Vec::from_iter(self.topic(cause).and_then(|topic| racks::spread(self.schedule(), topic)))
     }
 
     /// The replicas that lost their power at one instant.
-    pub(super) fn without_power(&self, root: &Root) -> Vec<NodeId> {
-        let all = root.evidence.stages.iter().filter(|own| own.kind == StageKind::Unflushed);
+    pub(crate) fn without_power(&self, cause: &RootCause) -> Vec<NodeId> {
+        let all = cause.evidence.stages.iter().filter(|own| own.kind == StageKind::Unflushed);
         let last = all.clone().map(|own| own.when.0).max();
         order::distinct(all.filter(|own| Some(own.when.0) == last).map(|own| own.node))
     }
 
-    pub(super) fn more_racks(&self, root: &Root) -> Edit {
-        let zone = Some(self.without_power(root)).filter(|nodes| nodes.len() > 1);
-        let both = self.topic(root).zip(zone);
+    pub(crate) fn more_racks(&self, cause: &RootCause) -> Edit {
+        let zone = Some(self.without_power(cause)).filter(|nodes| nodes.len() > 1);
+        let both = self.topic(cause).zip(zone);
         Vec::from_iter(both.and_then(|(topic, zone)| racks::more(self.schedule(), topic, &zone)))
     }
 
-    pub(super) fn flush(&self, root: &Root) -> Edit {
-        let topic = self.topic(root).filter(|_| !self.without_power(root).is_empty());
+    pub(crate) fn flush(&self, cause: &RootCause) -> Edit {
+        let topic = self.topic(cause).filter(|_| !self.without_power(cause).is_empty());
         Vec::from_iter(topic.map(|topic| Change::FlushEveryRecord { topic: topic.name.clone() }))
     }
 
-    pub(super) fn more_controllers(&self) -> Edit {
-        Vec::from_iter(shape::more_controllers(self.schedule()))
+    /// If there are at most so many now.
+    pub(crate) fn more_controllers(&self, most: usize) -> Edit {
+        let is_few = self.schedule().controller_ids().len() <= most;
+        Vec::from_iter(shape::more_controllers(self.schedule()).filter(|_| is_few))
     }
 
     /// Of two sites, one has the majority of the controllers.
-    pub(super) fn third_site(&self) -> Edit {
-        let (schedule, voters) = (self.schedule(), self.schedule().controller_ids());
+    pub(crate) fn third_site(&self) -> Edit {
+        let schedule = self.schedule();
+        let voters = self.schedule().controller_ids();
         let of_rack = |(_, rack): (u16, &highwater_sim::schedule::Rack)| -> Vec<NodeId> {
             rack.nodes.iter().copied().filter(|node| voters.contains(node)).collect()
         };
@@ -180,27 +192,27 @@ impl Remedies<'_> {
         }
     }
 
-    pub(super) fn fixes(&self, root: &Root) -> Vec<Edit> {
-        match root.bug.filter(|_| root.reason.is_some()) {
+    pub(crate) fn fixes(&self, cause: &RootCause) -> Vec<Edit> {
+        match cause.bug {
             None => Bug::DIVERGING.map(|bug| self.release_with(bug)).to_vec(),
             Some(Bug::SkippedMarker) => {
                 let earlier = Measure::Downgrade(BEFORE_SKIPPED_MARKERS);
-                vec![self.one_at_a_time(root), vec![Change::Measure(earlier)]]
+                vec![self.one_at_a_time(cause), vec![Change::Measure(earlier)]]
             }
-            Some(bug) if bug.is_open() => vec![self.avoid(root, bug)],
+            Some(bug) if bug.is_open() => vec![self.avoid(cause, bug)],
             Some(bug) => vec![self.fix(bug)],
         }
     }
 
-    pub(super) fn eligible_replicas(&self, root: &Root) -> Edit {
+    pub(crate) fn eligible_replicas(&self, cause: &RootCause) -> Edit {
         let features = &self.schedule().features;
         let could_help = features.kraft && !features.eligible_leader_replicas;
-        let is_wanted = could_help && root.waits_for(WaitKind::OutOfSync);
+        let is_wanted = could_help && cause.waits_for(WaitKind::OutOfSync);
         if is_wanted { self.fix(Bug::NoEligibleReplicas) } else { Vec::new() }
     }
 
-    pub(super) fn controlled_shutdown(&self, root: &Root) -> Edit {
-        let mut faults = root.wait.iter().flat_map(|(obstacle, _)| &obstacle.faults);
+    pub(crate) fn controlled_shutdown(&self, cause: &RootCause) -> Edit {
+        let mut faults = cause.wait.iter().flat_map(|wait| &wait.phase.faults);
         let is_stop =
             faults.any(|it| matches!(it.kind, FaultKind::Stopped(_) | FaultKind::Restarted(_)));
         let is_off = self.schedule().brokers.iter().any(|it| !it.config.controlled_shutdown_enable);
@@ -211,39 +223,48 @@ impl Remedies<'_> {
         }
     }
 
-    pub(super) fn storage(&self, root: &Root) -> Vec<Edit> {
-        let (run, Some(wait)) = (self.why.run(), root.root_wait()) else { return Vec::new() };
+    pub(crate) fn storage(&self, cause: &RootCause) -> Vec<Edit> {
+        let run = self.why.run();
+        let phases = cause.wait.iter().flat_map(|wait| &wait.obstacle.phases);
+        let mut waits = phases.flat_map(|phase| &phase.phase.chain);
+        let Some(wait) = waits.find(|wait| Rule::of_wait(wait.kind) == Some(cause.rule)) else {
+            return Vec::new();
+        };
         let found = run.history().holdups.iter().find(|(_, node, event)| match event {
-            Event::DiskFull { .. } => root.row == Row::Disk && *node == wait.node,
-            Event::RecoveryStarted { .. } => root.row == Row::Recovery && *node == wait.node,
-            _ => root.row == Row::Throttle && matches!(event, Event::Throttled { .. }),
+            Event::DiskFull { .. } => cause.rule == Rule::Disk && *node == wait.node,
+            Event::RecoveryStarted { .. } => cause.rule == Rule::Recovery && *node == wait.node,
+            _ => cause.rule == Rule::Throttle && matches!(event, Event::Throttled { .. }),
         });
         let all = found
             .into_iter()
             .flat_map(|(time, node, event)| storage::against(run, *time, *node, *event));
         let all = all.flatten().map(|remedy| vec![Change::Measure(Measure::Storage(remedy))]);
-        all.chain((root.row != Row::Throttle).then(|| self.three_replicas(root))).collect()
+        all.chain((cause.rule != Rule::Throttle).then(|| self.three_replicas(cause))).collect()
     }
 
     /// The timer that ended the obstacle, or would have, for each client that it held up.
-    pub(super) fn shorter_timer(&self, root: &Root) -> Edit {
-        let Some((obstacle, hold)) = &root.wait else { return Vec::new() };
-        let is_its = |wait: &&Wait| {
-            let is_attempt = root.row == Row::OldLeader && wait.kind.is_attempt();
-            wait.timeout.is_some() && (is_attempt || Row::of_wait(wait.kind) == Some(root.row))
+    pub(crate) fn shorter_timer(&self, cause: &RootCause) -> Edit {
+        let Some(waited @ WaitCause { obstacle, phase, .. }) = &cause.wait else {
+            return Vec::new();
         };
-        let expired = obstacle.expired().map(|(wait, _)| wait).filter(is_its);
-        let Some(key) = expired.or(hold.phase.chain.iter().find(is_its)).and_then(Wait::setting)
+        let is_its = |wait: &&Wait| {
+            let is_attempt = cause.rule == Rule::OldLeader && wait.kind.is_attempt();
+            wait.timeout.is_some() && (is_attempt || Rule::of_wait(wait.kind) == Some(cause.rule))
+        };
+        let expired = waited.timer().filter(is_its);
+        let Some(key) = expired.or(phase.phase.chain.iter().find(is_its)).and_then(Wait::setting)
         else {
             return Vec::new();
         };
-        let waits = obstacle.holds.iter().flat_map(|hold| &hold.phase.chain).filter(is_its);
+        let waits = obstacle.phases.iter().flat_map(|phase| &phase.phase.chain).filter(is_its);
         let waits = waits.filter(|wait| wait.setting() == Some(key));
         each_once(waits.filter_map(|wait| self.shortened(wait, obstacle.nodes.first().copied())))
     }
 
     fn shortened(&self, wait: &Wait, awaited: Option<NodeId>) -> Option<Change> {
-        let (key, now, run) = (wait.setting()?, wait.timeout?.length, self.why.run());
+        let key = wait.setting()?;
+        let now = wait.timeout?.length;
+        let run = self.why.run();
         let default = default_of(key).unwrap_or(now);
         let client = match wait.kind {
             WaitKind::TransactionEnd => awaited?,
@@ -276,15 +297,15 @@ impl Remedies<'_> {
     }
 
     /// Kafka's defaults, where a topic keeps less, and then the oldest record that is left.
-    pub(super) fn retention(&self, root: &Root) -> Vec<Edit> {
+    pub(crate) fn retention(&self, cause: &RootCause) -> Vec<Edit> {
         let limits = [(ConfigKey::RetentionMs, groups::WEEK), (ConfigKey::RetentionBytes, "-1")];
-        let settings = || root.evidence.reasons.iter().flat_map(|reason| &reason.settings);
+        let settings = || cause.evidence.reasons.iter().flat_map(|reason| &reason.settings);
         let longer =
             limits.into_iter().filter(|(key, _)| settings().any(|own| own.key == key.name()));
         let longer = longer.filter_map(|(key, value)| {
-            let of = Owner::Topic(self.topic(root)?.name.clone());
+            let of = Owner::Topic(self.topic(cause)?.name.clone());
             Some(Change::Setting { key: key.name(), value: value.to_owned(), of })
         });
-        vec![longer.collect(), self.on_reader(root, "auto.offset.reset", "earliest")]
+        vec![longer.collect(), self.on_reader(cause, "auto.offset.reset", "earliest")]
     }
 }

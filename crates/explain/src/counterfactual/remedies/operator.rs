@@ -4,20 +4,22 @@ use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_scenario::ast::Statement;
 use highwater_scenario::{Names, parse};
-use highwater_sim::schedule::{RollWait, TimedAction};
+use highwater_sim::ledger::harms::Kind;
+use highwater_sim::schedule::{Endpoint, RollWait, TimedAction};
 use highwater_sim::waits::WaitKind;
 use highwater_sim::{Action, ActionKind};
 
 use super::{Edit, Remedies};
 use crate::counterfactual::conduct::{Conduct, Rewrite, Who, statement};
 use crate::counterfactual::{Change, Measure};
-use crate::why::{Bug, Fault, FaultKind, Root, Row, StageKind, each_once};
+use crate::diagnosis::{RootCause, ScriptEvent, WaitCause};
+use crate::why::{Bug, Fault, FaultKind, StageKind, each_once};
 
 /// How soon an operator can act on a wait.
 const REACTION: Micros = Micros::from_secs(5);
 /// A crashed application is started again after this time.
 const RESTART: Micros = Micros::from_secs(1);
-/// So many requests are left out, and so many failed nodes brought back, each by itself.
+/// So many failed nodes are brought back, each by itself.
 const EACH_MAX: usize = 3;
 
 /// The whole second at which an operator acts on what happened at a time.
@@ -62,33 +64,68 @@ impl Remedies<'_> {
         })
     }
 
-    /// The faults of all obstacles of a root's row.
-    fn faults(&self, root: &Root) -> Vec<Fault> {
-        let same = self.diagnosis.of(root.kind).filter(|own| own.row == root.row);
-        each_once(same.flat_map(|own| &own.wait).flat_map(|(own, _)| own.faults.iter().copied()))
+    /// The faults behind all waits of a harm.
+    fn faults(&self, kind: Option<Kind>) -> Vec<Fault> {
+        let waits = self.diagnosis.causes(kind).iter().flat_map(|cause| &cause.wait);
+        each_once(waits.flat_map(|wait| wait.obstacle.faults()))
     }
 
-    /// Cures a pause, a slow disk or broker, or a link. A crash stays.
-    pub(super) fn repair(&self, root: &Root) -> Edit {
-        let faults = self.faults(root);
-        let conduct = |fault: &Fault| match fault.kind {
-            FaultKind::Paused(node) => Some(Conduct::CurePauses(self.who(node))),
-            FaultKind::DiskFilled(node) => Some(Conduct::MakeRoom(self.who(node))),
+    /// How a fault is cured. A crash can't be.
+    fn cure_of(&self, fault: &Fault) -> Option<Conduct> {
+        let zookeeper = Endpoint::Node(self.schedule().controller);
+        Some(match fault.kind {
+            FaultKind::Paused(node) => Conduct::CurePauses(self.who(node)),
+            FaultKind::DiskFilled(node) => Conduct::MakeRoom(self.who(node)),
             FaultKind::SlowDisk(node, _) | FaultKind::LogDirFailed(node) => {
-                Some(Conduct::RepairDisk(self.who(node)))
+                Conduct::RepairDisk(self.who(node))
             }
-            FaultKind::SlowBroker(node, _) => Some(Conduct::RepairBroker(self.who(node))),
-            FaultKind::Cut(_) => Some(Conduct::RepairLink),
-            FaultKind::Slowed(..) => Some(Conduct::FasterLink),
-            _ => None,
-        };
-        let own = root.wait.iter().flat_map(|(obstacle, _)| &obstacle.faults);
-        if let Some(first) = own.clone().find_map(conduct) {
-            let same = faults.iter().filter(|fault| conduct(fault).as_ref() == Some(&first));
-            let same: Vec<u32> = same.map(|fault| fault.action).collect();
-            return self.rewritten(first, &|index, own| (!same.contains(&index)).then_some(own.at));
+            FaultKind::SlowBroker(node, _) => Conduct::RepairBroker(self.who(node)),
+            FaultKind::Cut(link)
+                if !self.schedule().features.kraft && [link.from, link.to].contains(&zookeeper) =>
+            {
+                Conduct::RestoreZooKeeper
+            }
+            FaultKind::Cut(_) => Conduct::RepairLink,
+            FaultKind::Slowed(..) => Conduct::FasterLink,
+            _ => return None,
+        })
+    }
+
+    /// The script without a fault, and without the others of a harm that have the same cure.
+    fn cured(&self, fault: &Fault, kind: Option<Kind>) -> Option<Edit> {
+        let cure = self.cure_of(fault)?;
+        let event = self.diagnosis.script.iter().filter(|it| it.actions.contains(&fault.action));
+        let all = self.faults(kind).into_iter().chain(event.flat_map(|it| it.faults.clone()));
+        let same = all.filter(|other| self.cure_of(other).as_ref() == Some(&cure));
+        let same: Vec<u32> = same.map(|other| other.action).collect();
+        Some(self.rewritten(cure, &|index, timed| (!same.contains(&index)).then_some(timed.at)))
+    }
+
+    /// Cures a fault, brings its node back sooner, or leaves a command out.
+    pub(super) fn undo(&self, action: u32, kind: Kind) -> Edit {
+        if let Some(fault) = self.why.faults().of_action(action) {
+            return self
+                .cured(&fault, Some(kind))
+                .or_else(|| self.sooner(&fault))
+                .unwrap_or_default();
         }
-        let is_narrow = root.waits_for(WaitKind::Bandwidth) || root.waits_for(WaitKind::SlowLink);
+        let is_command = |it: &&ScriptEvent| it.is_command && it.actions.contains(&action);
+        // An operation that isn't begun can't be unfinished, which helps nobody.
+        let command =
+            self.diagnosis.script.iter().find(is_command).filter(|_| kind != Kind::Unfinished);
+        let line = command.and(self.script).and_then(|(text, plan)| {
+            text.lines().nth(plan.action_lines[action as usize] as usize - 1)
+        });
+        Vec::from_iter(line.map(|line| Change::Measure(Measure::LeaveOut(statement(line)))))
+    }
+
+    /// Cures a pause, a slow disk or broker, or a link.
+    pub(crate) fn repair(&self, cause: &RootCause) -> Edit {
+        let mut faults = cause.wait.iter().flat_map(|wait| &wait.phase.faults);
+        if let Some(edit) = faults.find_map(|fault| self.cured(fault, cause.kind)) {
+            return edit;
+        }
+        let is_narrow = cause.waits_for(WaitKind::Bandwidth) || cause.waits_for(WaitKind::SlowLink);
         let Some((text, _)) = self.script.filter(|_| is_narrow) else { return Vec::new() };
         let script = parse(text).0;
         let links = script.statements().filter(|(_, own)| matches!(own, Statement::Link { .. }));
@@ -97,30 +134,46 @@ impl Remedies<'_> {
         vec![Change::Measure(Measure::Rewrite(rewrite))]
     }
 
-    /// Starts a failed process soon after its failure.
-    pub(super) fn bring_back(&self, root: &Root) -> Vec<Edit> {
-        let (schedule, names) = (self.schedule(), Names::new(self.schedule()));
-        let mut faults = Vec::from_iter(root.wait.iter().flat_map(|(own, _)| &own.faults));
-        highwater_protocol::order::sort_by_key(&mut faults, |fault| fault.time);
-        let sooner = faults.into_iter().filter_map(|fault| {
-            let node = fault.kind.node().filter(|_| !fault.kind.is_slow())?;
-            let is_producer = self.why.run().producer_index(node).is_some();
-            let at = if is_producer { fault.time + RESTART } else { reaction_to(fault.time) };
-            let undo = schedule.actions[fault.action as usize].action.undo()?;
-            let conduct = match is_producer {
-                true => Conduct::RestartProducer(self.named(|names| names.writer(node))),
-                false => Conduct::BringBack(self.who(node), at),
-            };
-            let rewrite =
-                Rewrite { conduct, without: Vec::new(), with: vec![(at, names.action(&undo))] };
-            (at < fault.until.unwrap_or(schedule.end))
-                .then(|| vec![Change::Measure(Measure::Rewrite(rewrite))])
-        });
-        sooner.take(EACH_MAX).collect()
+    pub(crate) fn bring_back(&self, cause: &RootCause) -> Vec<Edit> {
+        let faults = cause.wait.iter().flat_map(|wait| &wait.phase.faults);
+        faults.filter_map(|fault| self.sooner(fault)).take(EACH_MAX).collect()
     }
 
-    pub(super) fn wait_for_isr(&self, root: &Root) -> Edit {
-        let Some((stop, missing)) = root.wait.as_ref().and_then(|(own, _)| own.hurried) else {
+    /// Starts a failed process soon after its failure.
+    fn sooner(&self, fault: &Fault) -> Option<Edit> {
+        let schedule = self.schedule();
+        let node = fault.kind.node().filter(|_| !fault.kind.is_slow())?;
+        let is_producer = self.why.run().producer_index(node).is_some();
+        let at = if is_producer { fault.time + RESTART } else { reaction_to(fault.time) };
+        let undo = schedule.actions[fault.action as usize].action.undo()?;
+        let conduct = match is_producer {
+            true => Conduct::RestartProducer(self.named(|names| names.writer(node))),
+            false => Conduct::BringBack(self.who(node), at),
+        };
+        let with = vec![(at, Names::new(schedule).action(&undo))];
+        let rewrite = Rewrite { conduct, without: Vec::new(), with };
+        let is_sooner = at < fault.until.unwrap_or(schedule.end);
+        is_sooner.then(|| vec![Change::Measure(Measure::Rewrite(rewrite))])
+    }
+
+    /// Leaves the stops of a partition's brokers out while its reassignment lasts.
+    fn after_move(&self, cause: &RootCause) -> Edit {
+        self.rewritten(Conduct::AfterMove, &|_, timed| {
+            let state = cause.partition.and_then(|id| self.why.registration(id, timed.at));
+            let is_early = state.is_some_and(|state| {
+                state.is_reassigning()
+                    && matches!(timed.action, Action::Stop(node) if state.replicas.contains(&node))
+            });
+            (!is_early).then_some(timed.at)
+        })
+    }
+
+    pub(crate) fn wait_for_isr(&self, cause: &RootCause) -> Edit {
+        if cause.wait.as_ref().is_some_and(|wait| wait.obstacle.is_during_move) {
+            return self.after_move(cause);
+        }
+        let Some((stop, missing)) = cause.wait.as_ref().and_then(|wait| wait.obstacle.hurried)
+        else {
             return Vec::new();
         };
         let (actions, Some(node)) = (&self.schedule().actions, stop.kind.node()) else {
@@ -131,12 +184,16 @@ impl Remedies<'_> {
                 matches!(wait, RollWait::Fixed(_)).then_some(Change::RestartInSync),
             );
         }
-        if self.faults(root).iter().filter(|own| matches!(own.kind, FaultKind::Stopped(_))).count()
+        if self
+            .faults(cause.kind)
+            .iter()
+            .filter(|own| matches!(own.kind, FaultKind::Stopped(_)))
+            .count()
             > 2
         {
-            return self.one_at_a_time(root);
+            return self.one_at_a_time(cause);
         }
-        let changes = root.partition.and_then(|id| self.why.run().history().partition(id));
+        let changes = cause.partition.and_then(|id| self.why.run().history().partition(id));
         let mut changes = changes.into_iter().flat_map(|own| &own.changes);
         let back = changes
             .find(|(time, _, own)| *time > stop.time && own.registration.isr.contains(&missing));
@@ -155,9 +212,10 @@ impl Remedies<'_> {
     }
 
     /// A rolling restart in place of planned stops that overlap. It never replaces a crash.
-    pub(super) fn one_at_a_time(&self, root: &Root) -> Edit {
-        let (actions, now) = (&self.schedule().actions, self.why.run().now());
-        let state = root.partition.and_then(|id| self.why.registration(id, now));
+    pub(crate) fn one_at_a_time(&self, cause: &RootCause) -> Edit {
+        let actions = &self.schedule().actions;
+        let now = self.why.run().now();
+        let state = cause.partition.and_then(|id| self.why.registration(id, now));
         let is_its = |node: &NodeId| state.is_some_and(|own| own.replicas.contains(node));
         let stops = actions.iter().filter_map(|own| match own.action {
             Action::Stop(node) if is_its(&node) => Some((own.at, node)),
@@ -183,9 +241,9 @@ impl Remedies<'_> {
     }
 
     /// Only the first of the replicas loses its power.
-    pub(super) fn separate_power(&self, root: &Root) -> Edit {
-        let nodes = self.without_power(root);
-        let stages = root.evidence.stages.iter().filter(|own| own.kind == StageKind::Unflushed);
+    pub(crate) fn separate_power(&self, cause: &RootCause) -> Edit {
+        let nodes = self.without_power(cause);
+        let stages = cause.evidence.stages.iter().filter(|own| own.kind == StageKind::Unflushed);
         let (Some(time), [_, others @ ..]) = (stages.map(|own| own.when.0).max(), &nodes[..])
         else {
             return Vec::new();
@@ -197,8 +255,8 @@ impl Remedies<'_> {
     }
 
     /// Before a broker returns with an empty disk.
-    pub(super) fn elect_by_hand(&self, root: &Root) -> Edit {
-        let lost = root.stage.as_ref().filter(|stage| stage.kind == StageKind::DiskLost);
+    pub(crate) fn elect_by_hand(&self, cause: &RootCause) -> Edit {
+        let lost = cause.stage.as_ref().filter(|stage| stage.kind == StageKind::DiskLost);
         let mut actions = self.schedule().actions.iter();
         let start = actions.find(|own| {
             lost.is_some_and(|it| own.at >= it.when.0 && own.action == Action::Start(it.node))
@@ -209,13 +267,13 @@ impl Remedies<'_> {
 
     /// Shuts down a broker that keeps its session and holds a client up: the one follower that is
     /// behind, or else the leader.
-    pub(super) fn stop_blocking(&self, root: &Root) -> Edit {
+    pub(crate) fn stop_blocking(&self, cause: &RootCause) -> Edit {
         use WaitKind::{Down, Followers, Paused, PowerOff, RecentFollowers};
-        let change = root.wait.as_ref().and_then(|(obstacle, hold)| {
-            let wait = hold.find(&[Followers, RecentFollowers])?;
+        let change = cause.wait.as_ref().and_then(|WaitCause { obstacle, phase, .. }| {
+            let wait = phase.find(&[Followers, RecentFollowers])?;
             let broker = if let [only] = wait.peers[..] { only } else { wait.node };
             let at = reaction_to(obstacle.when.0);
-            let is_fenced_soon = hold.find(&[Down, Paused, PowerOff]).is_some();
+            let is_fenced_soon = phase.find(&[Down, Paused, PowerOff]).is_some();
             let measure = Measure::StopBlocking { broker: broker.0, at };
             (!is_fenced_soon && at < obstacle.when.1).then_some(Change::Measure(measure))
         });
@@ -223,10 +281,10 @@ impl Remedies<'_> {
     }
 
     /// The workaround for a bug that no release fixes.
-    pub(super) fn avoid(&self, root: &Root, bug: Bug) -> Edit {
-        let minimum = self.topic(root).map_or(0, |own| self.schedule().min_insync_replicas(own));
+    pub(crate) fn avoid(&self, cause: &RootCause, bug: Bug) -> Edit {
+        let minimum = self.topic(cause).map_or(0, |own| self.schedule().min_insync_replicas(own));
         let is_of_link = |kind| matches!(kind, FaultKind::Slowed(..) | FaultKind::Cut(_));
-        let link = root.evidence.fault(is_of_link).map(|fault| fault.action);
+        let link = cause.evidence.fault(is_of_link).map(|fault| fault.action);
         if bug == Bug::OldMinimum {
             // At the start, all replicas are in sync.
             return self.rewritten(Conduct::Avoid(bug), &|_, own| match own.action {
@@ -243,28 +301,5 @@ impl Remedies<'_> {
             }
             _ => bug == Bug::ForgottenProposal && Some(index) == link,
         })
-    }
-
-    /// Each of the administrator's requests on a root's topic, left out.
-    pub(super) fn without_requests(&self, root: &Root) -> Vec<Edit> {
-        let id = root
-            .partition
-            .and_then(|id| self.why.run().history().partition(id))
-            .map(|it| it.topic.0);
-        let is_wanted = root.kind != Some(highwater_sim::ledger::harms::Kind::Unfinished)
-            && root.row != Row::KnownBug;
-        let Some((text, plan)) = self.script.filter(|_| is_wanted) else { return Vec::new() };
-        let requests = plan.schedule.actions.iter().zip(&plan.action_lines).filter(|(own, _)| {
-            match own.action {
-                Action::SetTopicConfig { topic, .. } | Action::Reassign { topic, .. } => {
-                    Some(topic) == id
-                }
-                Action::SetClusterConfig { .. } => true,
-                _ => false,
-            }
-        });
-        let lines = requests.filter_map(|(_, line)| text.lines().nth(*line as usize - 1));
-        let lines = each_once(lines.map(statement)).into_iter().take(EACH_MAX);
-        lines.map(|line| vec![Change::Measure(Measure::LeaveOut(line))]).collect()
     }
 }

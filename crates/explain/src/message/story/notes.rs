@@ -12,11 +12,13 @@ use crate::message::Sentences;
 const LINES_MAX: usize = 8;
 
 impl StoryWriter<'_> {
-    pub(super) fn notes(&self, causes: &Causes, story: &Story) -> Vec<String> {
-        let Some(cause) = self.worst().and_then(|kind| causes.cause(kind)) else {
+    pub(super) fn notes_of_trials(&self, story: &Story) -> Vec<String> {
+        let Some(causes) = self.why.known_causes() else { return Vec::new() };
+        let Some(cause) = story.kind.and_then(|kind| causes.cause(kind)) else {
             return Vec::new();
         };
-        let (t, sentences) = (highwater_words::cause(self.sentences.lang()), self.sentences);
+        let t = highwater_words::cause(self.sentences.lang());
+        let sentences = self.sentences;
         let needs_none = cause.is_proved && cause.faults().is_empty() && !causes.faults.is_empty();
         let chance = causes.chance.filter(|own| own.kind == cause.kind).map(|chance| {
             let (seeds, (least, most)) = (count(chance.seeds), chance.range);
@@ -62,9 +64,11 @@ impl StoryWriter<'_> {
             // A request that has ended a wait is a remedy.
             let is_remedy = action.kind() == ActionKind::Admin
                 && phases.any(|phase| phase.ending == Ending::Action(first));
-            let mut roots = self.diagnosis.obstacles.iter().flat_map(|own| &own.faults);
-            let is_root = story.told.contains(&first) && roots.any(|it| it.action == first);
-            !is_remedy && !is_root
+            let mut behind_waits =
+                self.diagnosis.obstacles.iter().flat_map(|obstacle| obstacle.faults());
+            let is_behind_wait =
+                story.told.contains(&first) && behind_waits.any(|it| it.action == first);
+            !is_remedy && !is_behind_wait
         };
         let idle = causes.found.bystanders.iter().copied().filter(is_idle).collect();
         let lines = self.sentences.line_numbers(causes, &idle)?;
@@ -75,7 +79,8 @@ impl StoryWriter<'_> {
 impl Sentences {
     /// `lines 4 and 7`; `None` without the script.
     fn line_numbers(&self, causes: &Causes, faults: &Faults) -> Option<String> {
-        let (t, lines) = (highwater_words::texts(self.lang()), causes.lines(faults));
+        let t = highwater_words::texts(self.lang());
+        let lines = causes.lines(faults);
         let mut numbers: Vec<String> = lines.iter().take(LINES_MAX).map(u32::to_string).collect();
         let list = match lines.len() > LINES_MAX {
             true => {
@@ -90,7 +95,8 @@ impl Sentences {
     /// Internal: what the budget left no trial for.
     #[doc(hidden)]
     pub fn untried(&self, causes: &Causes) -> Option<String> {
-        let (t, found) = (highwater_words::cause(self.lang()), &causes.found);
+        let t = highwater_words::cause(self.lang());
+        let found = &causes.found;
         if !found.untried.is_empty() {
             let lines = self.line_numbers(causes, &found.untried);
             let lines = lines.map_or_else(String::new, |lines| t.in_brackets(&lines));

@@ -1,160 +1,231 @@
-//! From all that could be told to at most six steps, in order of time.
+//! From all that could be told to about six steps, in order of time. Every large share of the harm
+//! has its step, and events fill the room that is left.
 
-use highwater_protocol::{Micros, order};
-use highwater_sim::ledger::DELAY;
+use std::sync::Arc;
+
+use highwater_protocol::{Micros, Time, order};
+use highwater_sim::ledger::{DELAY, Interval};
 use highwater_words::count;
 
-use super::moments::{Moment, NEAR, Source, Weight};
 use super::{Step, Story, StoryWriter, sentences_of};
+use crate::diagnosis::Obstacle;
 use crate::message::figures::rough_instant;
 use crate::message::waits::paragraph;
+use crate::why::each_once;
 
 const STEPS_MAX: usize = 6;
-/// So many sentences are told at most.
-const MOMENTS_MAX: usize = 8;
-/// With more to tell than this, there is no background, and other waits only fill a short story up.
-const BACKGROUND_MAX: usize = 6;
-const SIDE_MAX: usize = 4;
+/// Lesser events are told only while there are fewer sentences than the first, and any event only
+/// while there are fewer than the second.
+const SENTENCES: usize = 11;
+const SENTENCES_MAX: usize = 13;
+/// What happens within this time happens together.
+pub(super) const NEAR: Micros = Micros::from_millis(400);
 /// An outage counts from the last record that got through, which is a little before its fault.
 const LEAD: Micros = Micros::from_millis(150);
 
-impl StoryWriter<'_> {
-    /// Fills in the steps. Returns the places of the obstacles that they tell.
-    pub(super) fn tell(&self, story: &mut Story, moments: Vec<Moment>) -> Vec<usize> {
-        let mut all = self.without_repeats(moments);
-        // A story ends with the recovery.
-        if let Some(last) = all.iter_mut().rfind(|own| own.weight == Weight::Recovery) {
-            last.weight = Weight::Cause;
-        }
-        order::sort_by_key(&mut all, |own| own.weight);
-        let (mut told, mut room) = (Vec::new(), 0);
-        // The beginning of a long background would pass for all of it.
-        let has_background =
-            all.iter().filter(|own| !own.text.is_empty()).count() <= BACKGROUND_MAX;
-        let has_background = has_background || self.worst().is_none();
-        for own in all {
-            let is_wanted = has_background || own.weight != Weight::Background;
-            let most = match own.weight {
-                Weight::OfWorstHarm | Weight::OfFurtherHarm if !has_background => SIDE_MAX,
-                _ => MOMENTS_MAX,
-            };
-            let is_told = is_wanted && room < most || own.text.is_empty();
-            if own.source == Source::Fault {
-                let actions = own.places.iter().map(|place| *place as u32);
-                if is_told { &mut story.told } else { &mut story.untold }.extend(actions);
-            }
-            room += usize::from(is_told && !own.text.is_empty());
-            story.left_out += usize::from(!is_told);
-            told.extend(is_told.then_some(own));
-        }
-        let waits = told.iter().filter(|own| own.source == Source::Wait && !own.text.is_empty());
-        let obstacles = waits.flat_map(|own| own.places.clone()).collect();
-        let mut steps = in_steps(told);
-        while steps.len() > STEPS_MAX {
-            let cost = |place: &usize| {
-                let (one, next) = (&steps[*place], &steps[*place + 1]);
-                let is_wait = |own: &Vec<Moment>| own.iter().any(|it| it.source == Source::Wait);
-                (
-                    is_wait(one) || is_wait(next),
-                    one.len() + next.len(),
-                    next[0].when.0.since(one[0].when.0),
-                )
-            };
-            let place = (0..steps.len() - 1).min_by_key(cost).unwrap_or(0);
-            let next = steps.remove(place + 1);
-            steps[place].extend(next);
-        }
-        story.steps = steps.iter().filter_map(|own| self.step(own, &story.reason)).collect();
-        order::sort_by_key(&mut story.steps, |step| step.when.0);
-        obstacles
-    }
-
-    /// `None` if line two has said it all.
-    fn step(&self, moments: &[Moment], reason: &str) -> Option<Step> {
-        let sentence = |clause: &String| paragraph([self.closed(clause.clone())]);
-        let is_new = |own: &&Moment| sentences_of(reason).all(|it| it != sentence(&own.text));
-        let told: Vec<&Moment> = moments.iter().filter(|own| !own.text.is_empty()).collect();
-        let mut rest = told.iter().copied().filter(is_new).peekable();
-        let mut clauses = Vec::new();
-        while let Some(own) = rest.next() {
-            let next = rest.next_if(|it| it.who == own.who && own.rest().and(it.rest()).is_some());
-            let more = next.and_then(Moment::rest);
-            clauses.push(more.map_or(own.text.clone(), |it| self.texts().and(&own.text, it)));
-        }
-        let text = paragraph(clauses.iter().map(sentence));
-        let from = told.iter().map(|own| own.when.0).min()?;
-        let to = told.iter().map(|own| own.when.1).max()?;
-        let is_wait = moments.iter().any(|own| own.source == Source::Wait) && to.since(from) > LEAD;
-        let when = if to.since(from) <= LEAD { (from, from) } else { (from, to) };
-        (!text.is_empty()).then_some(Step { when, text, is_wait })
-    }
-
-    /// An event that repeats gets one sentence, with its later times.
-    fn without_repeats(&self, mut moments: Vec<Moment>) -> Vec<Moment> {
-        order::sort_by_key(&mut moments, |own| (own.when.0, own.source));
-        let (t, mut all) = (self.texts(), Vec::new());
-        while !moments.is_empty() {
-            let mut own = moments.remove(0);
-            let is_same = |other: &mut Moment| other.text == own.text && !own.text.is_empty();
-            let later: Vec<Moment> = moments.extract_if(.., is_same).collect();
-            let times = later.iter().filter(|it| it.when.0.since(own.when.0) > NEAR);
-            let times = crate::why::each_once(times.map(|it| rough_instant(it.when.0)));
-            if !times.is_empty() {
-                own.who.clear();
-            }
-            own.text = match &times[..] {
-                [] => own.text,
-                [_] | [_, _] => t.again(&own.text, &self.names().list(times.clone())),
-                [.., last] => t.often(&own.text, &count(times.len() + 1), last),
-            };
-            for other in later {
-                own.weight = own.weight.min(other.weight);
-                own.places.extend(other.places);
-            }
-            all.push(own);
-        }
-        all
-    }
+/// When there is no room for all, the first are told.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Priority {
+    /// At least a tenth of the first harm. It is always told.
+    Share,
+    Deciding,
+    Cause,
+    /// The end of a wait.
+    Recovery,
+    OfFirstHarm,
+    OfFurtherHarm,
+    Background,
 }
 
-impl Moment {
+/// In their order within an instant.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Origin {
+    Script,
+    Transition,
+    Records,
+    Wait,
+    Outcome,
+}
+
+/// A sentence that a step could have.
+#[derive(Clone, Debug)]
+pub(super) struct Candidate {
+    pub when: Interval,
+    /// Without its full stop.
+    pub text: String,
+    /// Whom the text begins with, or empty.
+    pub who: String,
+    pub priority: Priority,
+    pub origin: Origin,
+    /// The records or microseconds of the first harm that it accounts for.
+    pub share: u64,
+    /// The actions of the schedule that it tells.
+    pub actions: Vec<u32>,
+    pub obstacles: Vec<Arc<Obstacle>>,
+}
+
+impl Candidate {
+    pub(super) fn at(time: Time, text: String, priority: Priority, origin: Origin) -> Candidate {
+        Candidate {
+            when: (time, time),
+            text,
+            who: String::new(),
+            priority,
+            origin,
+            share: 0,
+            actions: Vec::new(),
+            obstacles: Vec::new(),
+        }
+    }
+
+    fn lasts(&self) -> bool {
+        self.when.1.since(self.when.0) > NEAR
+    }
+
     /// Its text after the subject.
-    fn rest(&self) -> Option<&str> {
+    fn predicate(&self) -> Option<&str> {
         let (who, rest) = self.text.split_at_checked(self.who.len())?;
         let is_subject = !who.is_empty() && who.eq_ignore_ascii_case(&self.who);
         Some(rest.trim_start()).filter(|rest| is_subject && !rest.starts_with('的'))
     }
 }
 
-/// What begins at one time is one step, together with the changes that end its wait.
-fn in_steps(mut moments: Vec<Moment>) -> Vec<Vec<Moment>> {
-    let start = |own: &Moment| match own.source {
-        Source::Fault | Source::Records | Source::Turn => own.when.0,
-        Source::Wait => own.when.0 + LEAD,
-        Source::Outcome => own.when.0 + LEAD + LEAD,
-    };
-    order::sort_by_key(&mut moments, |own| (start(own), own.source));
-    let mut steps: Vec<Vec<Moment>> = Vec::new();
-    for own in moments {
-        let lasts = |it: &Moment| it.when.1.since(it.when.0) > NEAR;
-        let begins = |step: &Vec<Moment>| {
-            let ends_with = |it: &Moment| it.when.1.0.abs_diff(own.when.1.0) <= DELAY.0;
-            step[0].when.0.0.abs_diff(own.when.0.0) <= NEAR.0
-                && (!lasts(&own) || step.iter().filter(|it| lasts(it)).all(ends_with))
-        };
-        let ends = |step: &Vec<Moment>| {
-            let is_end = |it: &Moment| {
-                it.source == Source::Wait
-                    && own.when.0 <= it.when.1 + NEAR
-                    && it.when.1.since(own.when.0) <= DELAY
+impl StoryWriter<'_> {
+    /// Fills in the steps. Returns the obstacles that they tell.
+    pub(super) fn tell(&self, story: &mut Story, candidates: Vec<Candidate>) -> Vec<Arc<Obstacle>> {
+        let mut all = self.without_repeats(candidates);
+        // A story ends with the recovery.
+        if let Some(last) = all.iter_mut().rfind(|it| it.priority == Priority::Recovery) {
+            last.priority = Priority::Cause;
+        }
+        order::sort_by_key(&mut all, |candidate| candidate.priority);
+        let mut told: Vec<&Candidate> = Vec::new();
+        for candidate in &all {
+            if has_room(&told, candidate) {
+                story.told.extend(&candidate.actions);
+                told.push(candidate);
+            } else {
+                story.untold.extend(&candidate.actions);
+                story.left_out += 1;
+            }
+        }
+        let steps = squeezed(in_steps(&told));
+        story.steps = steps.iter().filter_map(|step| self.step(step, &story.reason)).collect();
+        order::sort_by_key(&mut story.steps, |step| step.when.0);
+        told.into_iter().flat_map(|candidate| candidate.obstacles.clone()).collect()
+    }
+
+    /// `None` if line two has said it all.
+    fn step(&self, all: &[&Candidate], reason: &str) -> Option<Step> {
+        let sentence = |clause: &String| paragraph([self.closed(clause.clone())]);
+        let lasts = all.iter().any(|candidate| candidate.origin == Origin::Wait);
+        let is_new = |it: &&&Candidate| sentences_of(reason).all(|said| said != sentence(&it.text));
+        let mut rest = all.iter().filter(is_new).peekable();
+        let mut clauses = Vec::new();
+        while let Some(first) = rest.next() {
+            let next = rest.next_if(|it| {
+                // After the members of an ISR, a second verb would seem to be theirs.
+                let can_go_on = first.predicate().is_some() && !first.text.ends_with(']');
+                can_go_on && it.who == first.who && it.predicate().is_some()
+            });
+            let more = next.and_then(|next| next.predicate());
+            clauses.push(more.map_or(first.text.clone(), |it| self.texts().and(&first.text, it)));
+        }
+        let text = paragraph(clauses.iter().map(sentence));
+        let from = all.iter().map(|candidate| candidate.when.0).min()?;
+        let to = all.iter().map(|candidate| candidate.when.1).max()?;
+        let is_instant = to.since(from) <= LEAD;
+        (!text.is_empty()).then(|| Step {
+            when: (from, if is_instant { from } else { to }),
+            text,
+            is_wait: lasts && !is_instant,
+            share: all.iter().map(|candidate| candidate.share).sum(),
+        })
+    }
+
+    /// An event that repeats gets one sentence, with its later times.
+    fn without_repeats(&self, mut candidates: Vec<Candidate>) -> Vec<Candidate> {
+        order::sort_by_key(&mut candidates, |candidate| (candidate.when.0, candidate.origin));
+        let mut all = Vec::new();
+        while !candidates.is_empty() {
+            let mut first = candidates.remove(0);
+            let is_same = |other: &mut Candidate| {
+                other.text == first.text
+                    && first.share + other.share == 0
+                    && first.origin != Origin::Wait
             };
-            own.source == Source::Turn && step.iter().any(is_end)
+            let later: Vec<Candidate> = candidates.extract_if(.., is_same).collect();
+            let times = later.iter().filter(|other| other.when.0.since(first.when.0) > NEAR);
+            let times = each_once(times.map(|other| rough_instant(other.when.0)));
+            let is_told = all.iter().any(|known: &Candidate| known.text == first.text);
+            if !times.is_empty() {
+                first.who.clear();
+            }
+            first.text = match &times[..] {
+                [] if is_told => self.texts().once_more(&first.text),
+                [] => first.text,
+                [_] | [_, _] => self.texts().again(&first.text, &self.names().list(times.clone())),
+                [.., last] => self.texts().often(&first.text, &count(times.len() + 1), last),
+            };
+            for other in later {
+                first.priority = first.priority.min(other.priority);
+                first.actions.extend(other.actions);
+            }
+            all.push(first);
+        }
+        all
+    }
+}
+
+fn has_room(told: &[&Candidate], candidate: &Candidate) -> bool {
+    let steps = || in_steps(&[told, &[candidate]].concat());
+    match candidate.priority {
+        Priority::Share => true,
+        Priority::Deciding | Priority::Cause => {
+            told.len() < SENTENCES_MAX
+                && squeezed(steps()).len() <= STEPS_MAX.max(squeezed(in_steps(told)).len())
+        }
+        _ => told.len() < SENTENCES && steps().len() <= STEPS_MAX,
+    }
+}
+
+/// What begins at one time is one step, unless it lasts for different times.
+fn in_steps<'a>(candidates: &[&'a Candidate]) -> Vec<Vec<&'a Candidate>> {
+    let start = |candidate: &Candidate| match candidate.origin {
+        Origin::Script | Origin::Records | Origin::Transition => candidate.when.0,
+        Origin::Wait => candidate.when.0 + NEAR,
+        Origin::Outcome => candidate.when.0 + NEAR + Micros(1),
+    };
+    let mut candidates = candidates.to_vec();
+    order::sort_by_key(&mut candidates, |candidate| (start(candidate), candidate.origin));
+    let mut steps: Vec<Vec<&Candidate>> = Vec::new();
+    for next in candidates {
+        let ends_with = |it: &&Candidate| it.when.1.0.abs_diff(next.when.1.0) <= DELAY.0;
+        let is_its = |step: &&mut Vec<&Candidate>| {
+            step[0].when.0.0.abs_diff(next.when.0.0) <= NEAR.0
+                && (!next.lasts() || step.iter().filter(|it| it.lasts()).all(ends_with))
         };
-        match steps.last_mut().filter(|step| ends(step) || begins(step)) {
-            Some(step) => step.push(own),
-            None => steps.push(vec![own]),
+        match steps.last_mut().filter(is_its) {
+            Some(step) => step.push(next),
+            None => steps.push(vec![next]),
         }
     }
-    steps.retain(|step| step.iter().any(|own| !own.text.is_empty()));
+    steps
+}
+
+/// Joins neighbouring steps of events, the shortest first, while there are too many. A wait keeps
+/// its own times.
+fn squeezed(mut steps: Vec<Vec<&Candidate>>) -> Vec<Vec<&Candidate>> {
+    while steps.len() > STEPS_MAX {
+        let pairs = steps.windows(2).enumerate();
+        let of_events =
+            pairs.filter(|(_, pair)| pair.concat().iter().all(|it| it.origin != Origin::Wait));
+        let cost = |pair: &[Vec<&Candidate>]| {
+            (pair.concat().len(), pair[1][0].when.0.since(pair[0][0].when.0))
+        };
+        let Some((place, _)) = of_events.min_by_key(|(_, pair)| cost(pair)) else { break };
+        let next = steps.remove(place + 1);
+        steps[place].extend(next);
+    }
     steps
 }

@@ -238,7 +238,7 @@ impl<'a> Scope<'a> {
 
     /// The last time within an interval that a new coordinator lacked commits, and why it did.
     pub(super) fn commits_lost(&self, (after, until): Interval) -> Vec<Reason> {
-        let mut rewinds = self.account.standing.rewinds.iter();
+        let mut rewinds = self.account.health.rewinds.iter();
         let rewind = rewinds
             .rfind(|it| it.partition == self.own.partition && (after..=until).contains(&it.time));
         let Some((rewind, offsets)) = rewind.zip(self.history.offsets_partition) else {

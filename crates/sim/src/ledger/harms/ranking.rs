@@ -4,51 +4,72 @@ use std::cmp::Reverse;
 
 use highwater_protocol::{Time, order};
 
-use super::{Harm, Kind, Part};
+use super::{Harm, Kind, Part, Severity, Unit};
 use crate::ledger::{RecordRun, clipped};
 use crate::{Ledger, Run};
 
-/// The worst is the least: first the harms to the data themselves, and then the others by how many
-/// records suffer.
+/// The worst is the least: first the grave harms, and then the others by how many records suffer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Rank(Reverse<u64>, pub Kind);
 
-impl Kind {
-    /// Whether records are lost, skipped or wrongly visible, or may turn out to be.
-    pub fn is_grave(self) -> bool {
-        use Kind::*;
-        matches!(self, Lost | Skipped | Unwritten | Exposed | AtRisk | Hanging | Diverged | Missed)
-    }
-
-    /// The harms that are a part of this one.
-    pub fn includes(self) -> &'static [Kind] {
-        match self {
-            Kind::Loop => &[Kind::Repeated, Kind::Idle, Kind::Behind, Kind::CommitsStuck],
-            Kind::NeverRead | Kind::MemberFailed => &[Kind::Idle],
-            Kind::ProducerFailed => &[Kind::Failed, Kind::Aborted],
-            _ => &[],
-        }
-    }
-}
+/// A client's outages are a symptom if their partition had no leader for so many times as long.
+const SYMPTOM: u64 = 3;
+/// Writes that fail or never resume go before waits that end, unless so many times as many records
+/// wait.
+const FINAL: u64 = 10;
 
 /// The harms with their ranks, the worst first.
-pub fn ranked(run: &Run, ledger: &Ledger, harms: Vec<Harm>) -> Vec<(Rank, Harm)> {
-    let records = |harm: &Harm| (harm.kind, suffering(run, ledger, harm));
-    let records: Vec<(Kind, u64)> = harms.iter().map(records).collect();
-    let rank = |harm: Harm| {
-        let own = records
-            .iter()
-            .filter(|(kind, _)| *kind == harm.kind || harm.kind.includes().contains(kind));
-        let most = own.map(|(_, records)| *records).max().unwrap_or(0);
-        (Rank(Reverse(if harm.kind.is_grave() { u64::MAX } else { most }), harm.kind), harm)
+pub(super) fn ranked(run: &Run, ledger: &Ledger, harms: Vec<Harm>) -> Vec<(Rank, Harm)> {
+    let records: Vec<u64> = harms.iter().map(|harm| suffering(run, ledger, harm)).collect();
+    let is_final = |harm: &Harm| {
+        harm.kind == Kind::Failed
+            || harm.kind == Kind::Writes && harm.parts.iter().any(|it| it.when.1 == run.now())
     };
-    let mut all: Vec<(Rank, Harm)> = harms.into_iter().map(rank).collect();
+    let weight = |harm: &Harm| {
+        let shares = harms.iter().zip(&records).filter_map(|(other, records)| match harm.kind {
+            kind if kind == other.kind || kind.includes().contains(&other.kind) => Some(*records),
+            Kind::Leaderless if is_symptom(ledger, other) => Some(records + 1),
+            _ => None,
+        });
+        match harm.kind.severity() {
+            Severity::Damage => u64::MAX,
+            Severity::Danger => u64::MAX - 1,
+            _ if is_symptom(ledger, harm) => 0,
+            Severity::Repeat | Severity::Disruption => {
+                let own = shares.max().unwrap_or(0);
+                let waits = harms
+                    .iter()
+                    .zip(&records)
+                    .filter(|(other, _)| other.kind.is_time() && !is_final(other));
+                let passed = waits
+                    .map(|(_, records)| *records)
+                    .filter(|records| is_final(harm) && *records <= FINAL * own);
+
+                passed.max().map_or(own, |most| own.max(most + 1))
+            }
+        }
+    };
+    let ranks: Vec<Rank> = harms.iter().map(|it| Rank(Reverse(weight(it)), it.kind)).collect();
+    let mut all: Vec<(Rank, Harm)> = ranks.into_iter().zip(harms).collect();
     order::sort_by_key(&mut all, |(rank, _)| *rank);
     all
 }
 
+/// Whether even the worst of a harm's outages are short beside their partition's time without a
+/// leader. A producer that turns to other partitions hardly notices that time.
+fn is_symptom(ledger: &Ledger, harm: &Harm) -> bool {
+    let each =
+        harm.parts.chunk_by(|one, next| (one.of, one.partition) == (next.of, next.partition));
+    let lengths =
+        each.map(|parts| (parts.iter().map(|it| it.amount).sum::<u64>(), parts[0].partition));
+    let Some((length, Some(id))) = lengths.max().filter(|_| harm.kind.is_time()) else {
+        return false;
+    };
+    let partition = ledger.partitions.get(usize::from(id.0));
+    partition.is_some_and(|it| it.time_without_working_leader().0 > SYMPTOM * length)
+}
+
 fn suffering(run: &Run, ledger: &Ledger, harm: &Harm) -> u64 {
-    use Kind::*;
     let history = run.history();
     // Where writes stopped too, that is the first news.
     let unread = |part: &Part| {
@@ -83,12 +104,9 @@ fn suffering(run: &Run, ledger: &Ledger, harm: &Harm) -> u64 {
             + next
     };
     match harm.kind {
-        Writes | Slow => harm.parts.chunk_by(|one, next| one.of == next.of).map(delayed).sum(),
-        Reads | Idle => harm.parts.iter().filter_map(unread).sum(),
-        Lost | Skipped | Unwritten | Exposed | AtRisk | Hanging | Missed | Duplicated
-        | WrittenAgain | Reordered | Repeated | ProcessedOutOfOrder | Failed | ReadAborted
-        | Aborted | Behind | ReadAndGone | ProcessedAndGone => harm.amount(),
-        NeverRead | Diverged | MemberFailed | Loop | ProducerFailed | OffsetWentBack
-        | OffsetBeyondEnd | CommitsStuck | Leaderless | Unfinished => 0,
+        Kind::Writes | Kind::Slow => harm.by_owner().map(delayed).sum(),
+        Kind::Reads | Kind::Idle => harm.parts.iter().filter_map(unread).sum(),
+        kind if kind.unit() == Unit::Records => harm.amount(),
+        _ => 0,
     }
 }

@@ -1,14 +1,14 @@
-//! The table from an obstacle or a deciding step to its row. A row has one reason
-//! (`message/story/reason.rs`) and one list of remedies (`counterfactual/remedies.rs`).
+//! The table from a wait, a stage or a reason to the rule of Kafka that it shows. Each rule has its
+//! words and its remedies in one of the `families`.
 
 use highwater_protocol::ErrorCode;
 use highwater_sim::waits::WaitKind;
 
-use super::{Because, Bug, InGroup, InTransaction, StageKind, Unclean};
+use crate::why::{Because, Bug, InGroup, InTransaction, StageKind, Unclean};
 
-/// Of several rows that match, the first is the reason.
+/// Of several rules that match, the first is the reason, and has its remedies tried first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Row {
+pub enum Rule {
     UncleanElection,
     KnownBug,
     /// Replicas lost their power before a flush, or their disks.
@@ -36,15 +36,15 @@ pub enum Row {
     Disk,
     /// A client's topic was deleted.
     Deleted,
-    Recovery,
-    Throttle,
-    Quorum,
-    /// A partition needs all of its replicas.
-    NoSpare,
     /// A broker was stopped before another was back in the ISR.
     Hurried,
+    Recovery,
+    Throttle,
+    /// A partition needs all of its replicas.
+    NoSpare,
     /// Too few replicas were in sync, or none could be elected.
     TooFew,
+    Quorum,
     /// A node was paused or slow, or a link was.
     Slow,
     /// A client stayed with a former leader.
@@ -66,33 +66,70 @@ pub enum Row {
     Unlisted,
 }
 
-impl Row {
-    /// `None` for a link of a chain that is never its root.
-    pub(crate) fn of_wait(kind: WaitKind) -> Option<Row> {
+/// What a rule can be in the reason for a wait. The first that a chain has names its obstacle.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Part {
+    /// It kept a request from getting through.
+    Block,
+    /// It kept an obstacle from clearing.
+    Delay,
+    /// It is the state of a node or a link.
+    Fault,
+    Unlisted,
+}
+
+impl Rule {
+    pub(super) fn part(self) -> Part {
+        match self {
+            Rule::Recovery | Rule::Throttle => Part::Delay,
+            Rule::Disk | Rule::Slow | Rule::Unreachable => Part::Fault,
+            Rule::Unlisted => Part::Unlisted,
+            _ => Part::Block,
+        }
+    }
+
+    /// Whether it accounts for a harm even if another rule has more of its records.
+    pub(super) fn overrides(self) -> bool {
+        matches!(self, Rule::UncleanElection | Rule::KnownBug)
+    }
+
+    /// Whether it is a decision or a loss of the cluster, which can do several harms at once.
+    pub(super) fn is_of_cluster(self) -> bool {
+        self.overrides() || self == Rule::LostCopies
+    }
+
+    /// Whether it says more about a failed write than any wait before that does.
+    pub(super) fn decides_records(self) -> bool {
+        use Rule::*;
+        matches!(self, KnownBug | WrittenAnyway | TooLarge | TakenOver | TransactionTimeout)
+    }
+
+    /// `None` for a link of a chain that is never its rule.
+    pub(crate) fn of_wait(kind: WaitKind) -> Option<Rule> {
         use WaitKind::*;
         Some(match kind {
-            RecordSize | Sequence | BatchSize => Row::TooLarge,
-            Takeover => Row::TakenOver,
-            LostMarker => Row::LostMarker,
-            LogDirFailed | DiskFull | LogDirOffline => Row::Disk,
-            UncleanRecovery | RepeatedRecovery => Row::Recovery,
-            LeaderThrottle | FollowerThrottle => Row::Throttle,
-            Controller | Quorum => Row::Quorum,
-            InternalTopic => Row::NoSpare,
-            MinIsr | Acks | EligibleReplica => Row::TooFew,
-            Paused | SlowDisk | SlowBroker | Backlog | SlowLink | Bandwidth => Row::Slow,
-            Backoff | MetadataAge | DeadConnection | NewLeader => Row::OldLeader,
-            NewBrokerSession | NoController | ControllerElection => Row::NewSession,
-            BrokerSession | Registration => Row::BrokerSession,
-            Followers | RecentFollowers => Row::Follower,
+            RecordSize | Sequence | BatchSize => Rule::TooLarge,
+            Takeover => Rule::TakenOver,
+            LostMarker => Rule::LostMarker,
+            LogDirFailed | DiskFull | LogDirOffline => Rule::Disk,
+            UncleanRecovery | RepeatedRecovery => Rule::Recovery,
+            LeaderThrottle | FollowerThrottle => Rule::Throttle,
+            Controller | Quorum => Rule::Quorum,
+            InternalTopic => Rule::NoSpare,
+            MinIsr | Acks | EligibleReplica => Rule::TooFew,
+            Paused | SlowDisk | SlowBroker | Backlog | SlowLink | Bandwidth => Rule::Slow,
+            Backoff | MetadataAge | DeadConnection | NewLeader => Rule::OldLeader,
+            NewBrokerSession | NoController | ControllerElection => Rule::NewSession,
+            BrokerSession | Registration => Rule::BrokerSession,
+            Followers | RecentFollowers => Rule::Follower,
             MemberSession | OldMemberSession | Rebalance | InitialRebalance | Heartbeat => {
-                Row::Rebalance
+                Rule::Rebalance
             }
-            Processing => Row::Pace,
-            TransactionEnd => Row::OpenTransaction,
-            NoMember | Down | PowerOff | Cut | RequestsCut | ResponsesCut => Row::Unreachable,
-            ClientFailed | LogEnd | HighWatermarkCheck => Row::Unlisted,
-            TopicDeleted => Row::Deleted,
+            Processing => Rule::Pace,
+            TransactionEnd => Rule::OpenTransaction,
+            NoMember | Down | PowerOff | Cut | RequestsCut | ResponsesCut => Rule::Unreachable,
+            ClientFailed | LogEnd | HighWatermarkCheck => Rule::Unlisted,
+            TopicDeleted => Rule::Deleted,
             Response
             | Retry
             | Sending
@@ -125,18 +162,18 @@ impl Row {
     }
 
     /// `None` for a stage that never decides what becomes of a record.
-    pub(super) fn of_stage(kind: StageKind) -> Option<Row> {
+    pub(crate) fn of_stage(kind: StageKind) -> Option<Rule> {
         use StageKind::*;
         Some(match kind {
-            Unflushed | DiskLost => Row::LostCopies,
-            AckedUnaware => Row::Deposed,
-            AckedAlone | Unasked | NeverWritten => Row::WeakAcks,
-            AckedByFewer => Row::SmallIsr,
-            WrittenAgain | WrittenLate => Row::NoIdempotence,
-            InLog => Row::WrittenAnyway,
-            TooLarge => Row::TooLarge,
-            AckedByOnlyReplica => Row::NoSpare,
-            Expired | Blocked | UnknownTopic | OutOfRetries | Refused | Died => Row::GaveUp,
+            Unflushed | DiskLost => Rule::LostCopies,
+            AckedUnaware => Rule::Deposed,
+            AckedAlone | Unasked | NeverWritten => Rule::WeakAcks,
+            AckedByFewer => Rule::SmallIsr,
+            WrittenAgain | WrittenLate => Rule::NoIdempotence,
+            InLog => Rule::WrittenAnyway,
+            TooLarge => Rule::TooLarge,
+            AckedByOnlyReplica => Rule::NoSpare,
+            Expired | Blocked | UnknownTopic | OutOfRetries | Refused | Died => Rule::GaveUp,
             Acked | AckedByIsr | Written | Sent | FirstWritten | Unanswered | Unreplicated
             | Retried | Copied | Read | Truncated | Stranded | NotInLog | Committed | Aborted
             | Cancelled | SessionExpired | Lagged | Elected | ElectedUnclean | ElectedLastKnown
@@ -148,31 +185,28 @@ impl Row {
     }
 
     /// The reasons that waits and stages don't show.
-    pub(super) fn of_reason(because: &Because) -> Option<Row> {
+    pub(crate) fn of_reason(because: &Because) -> Option<Rule> {
         Some(match because {
-            _ if Bug::named_by(because).is_some() => Row::KnownBug,
+            _ if Bug::named_by(because).is_some() => Rule::KnownBug,
             Because::UncleanAllowed { by: Unclean::Setting | Unclean::Administrator, .. } => {
-                Row::UncleanElection
+                Rule::UncleanElection
             }
             Because::Expired { .. } | Because::OutOfRange { .. } | Because::NoResetPolicy => {
-                Row::Reset
+                Rule::Reset
             }
-            Because::Preferred { .. }
-            | Because::ReassignmentComplete { .. }
-            | Because::ShutdownAsked { .. }
-            | Because::LogDirLost { .. } => Row::Handover,
-            Because::Group(because) => return Row::of_group(*because),
-            Because::Transaction(because) => return Row::of_transaction(*because),
+            Because::Preferred { .. } | Because::ReassignmentComplete { .. } => Rule::Handover,
+            Because::Group(because) => return Rule::of_group(*because),
+            Because::Transaction(because) => return Rule::of_transaction(*because),
             _ => return None,
         })
     }
 
-    fn of_group(because: InGroup) -> Option<Row> {
+    fn of_group(because: InGroup) -> Option<Rule> {
         use InGroup::*;
         Some(match because {
-            NoCommittedOffset { .. } | ResetByPolicy { .. } => Row::Reset,
+            NoCommittedOffset { .. } | ResetByPolicy { .. } => Rule::Reset,
             SessionTimedOut { .. } | MissedRebalance { .. } | PollTimedOut { .. } => {
-                Row::MemberRemoved
+                Rule::MemberRemoved
             }
             CommitsAtIntervals { .. }
             | CommitsAfterPoll { .. }
@@ -180,14 +214,14 @@ impl Row {
             | CommitsFirst { .. }
             | CommitsInBackground { .. }
             | CommitWithoutEpoch { .. }
-            | PositionUnchecked { .. } => Row::Commits,
-            SlowProcessing { .. } => Row::Pace,
+            | PositionUnchecked { .. } => Rule::Commits,
+            SlowProcessing { .. } => Rule::Pace,
             CommitsLost { .. }
             | ShorterLog { .. }
             | NotInAnyLog
             | WorkedOn { .. }
             | InstanceTaken { .. }
-            | InstanceInUse { .. } => Row::Unlisted,
+            | InstanceInUse { .. } => Rule::Unlisted,
             NoOffsetsTopic { .. }
             | NoCoordinator { .. }
             | TooFewToCommit { .. }
@@ -205,26 +239,26 @@ impl Row {
         })
     }
 
-    fn of_transaction(because: InTransaction) -> Option<Row> {
+    fn of_transaction(because: InTransaction) -> Option<Rule> {
         use InTransaction::*;
         Some(match because {
-            MarkerSkipped { .. } | LateRequest { .. } | LateWrite => Row::KnownBug,
-            Overtaken { .. } => Row::NoIdempotence,
-            OffsetsApart => Row::Commits,
-            NoRewind => Row::NoRewind,
-            ReadsUncommitted => Row::ReadUncommitted,
-            TakenOver => Row::TakenOver,
+            MarkerSkipped { .. } | LateRequest { .. } | LateWrite => Rule::KnownBug,
+            Overtaken { .. } => Rule::NoIdempotence,
+            OffsetsApart => Rule::Commits,
+            NoRewind => Rule::NoRewind,
+            ReadsUncommitted => Rule::ReadUncommitted,
+            TakenOver => Rule::TakenOver,
             TransactionTimedOut
             | TransactionFailed { error: ErrorCode::InvalidTransactionTimeout, .. } => {
-                Row::TransactionTimeout
+                Rule::TransactionTimeout
             }
-            MarkerLost { .. } | StateLost { .. } | NoMarkerComes => Row::LostMarker,
-            TransactionPerPoll { .. } => Row::Pace,
+            MarkerLost { .. } | StateLost { .. } | NoMarkerComes => Rule::LostMarker,
+            TransactionPerPoll { .. } => Rule::Pace,
             NoAbortFilter { .. }
             | NoGeneration { .. }
             | UnstableOffsets { .. }
             | StopsAtGap { .. }
-            | PollDropped => Row::Unlisted,
+            | PollDropped => Rule::Unlisted,
             NoTransactionsTopic
             | NoTransactionCoordinator { .. }
             | AwaitsMarkers { .. }
@@ -236,6 +270,6 @@ impl Row {
 
     /// Whether Kafka is meant to wait for this after a failure.
     pub(crate) fn is_of_failover(self) -> bool {
-        (Row::NewSession..=Row::Rebalance).contains(&self)
+        matches!(self, Rule::NewSession | Rule::BrokerSession | Rule::Follower | Rule::Rebalance)
     }
 }

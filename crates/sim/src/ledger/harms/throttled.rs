@@ -1,7 +1,8 @@
 //! Replicas that a throttle keeps out of the ISR at the end of a run (R3.21).
 
 use highwater_protocol::{Event, Micros, NodeId, PartitionId, Time};
-use highwater_sim::{PartitionHistory, Run};
+
+use crate::{PartitionHistory, Run};
 
 /// A throttle lets records through in bursts, at most this far apart (R3.22).
 const CYCLE: Micros = Micros::from_secs(13);
@@ -9,7 +10,7 @@ const CYCLE: Micros = Micros::from_secs(13);
 const SAMPLES: u64 = 200;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Throttled {
+pub struct Throttled {
     pub partition: PartitionId,
     pub replica: NodeId,
     /// Bytes a second.

@@ -1,0 +1,130 @@
+//! The words and the remedies of harms and rules, with one file for each family. A harm has its
+//! clause there, and a rule its [`Entry`].
+
+pub(crate) mod groups;
+pub(crate) mod records;
+pub(crate) mod transactions;
+mod writes;
+
+use highwater_protocol::Time;
+use highwater_sim::ledger::harms::{Family, Figure};
+use highwater_sim::ledger::{Interval, total};
+use highwater_words::{Lang, VerdictTexts, count};
+
+use crate::assessment::StatedHarm;
+use crate::counterfactual::remedies::{Edit, Remedies};
+use crate::diagnosis::{RootCause, Rule, WaitCause};
+use crate::message::figures::{rough_duration, rough_instant};
+use crate::message::story::StoryWriter;
+
+/// The sentences of a reason; `None` if the evidence lacks what they need.
+pub(crate) type Words = Option<Vec<String>>;
+
+/// What there is to say and to do about a rule.
+pub(crate) struct Entry {
+    /// Its reason if it decided what became of records.
+    pub of_records: fn(&StoryWriter, &RootCause) -> Words,
+    /// Its reason if somebody waited: the fault, the rule, and the end.
+    pub of_wait: fn(&StoryWriter, &RootCause, &WaitCause) -> Words,
+    /// Those that remove the obstacle come first, then timers, then more machines.
+    pub remedies: fn(&Remedies, &RootCause) -> Vec<Edit>,
+}
+
+impl Entry {
+    /// The rule's own wait speaks for itself, and nothing helps.
+    const PLAIN: Entry = Entry {
+        of_records: |_, _| None,
+        of_wait: |writer, _, wait| writer.plain_wait(wait),
+        remedies: |_, _| Vec::new(),
+    };
+
+    pub(crate) fn of(rule: Rule) -> Entry {
+        match rule {
+            Rule::UncleanElection => records::UNCLEAN_ELECTION,
+            Rule::KnownBug => records::KNOWN_BUG,
+            Rule::LostCopies => records::LOST_COPIES,
+            Rule::Deposed => records::DEPOSED,
+            Rule::WeakAcks => records::WEAK_ACKS,
+            Rule::SmallIsr => records::SMALL_ISR,
+            Rule::NoIdempotence => records::NO_IDEMPOTENCE,
+            Rule::Handover => records::HANDOVER,
+            Rule::Unlisted => records::UNLISTED,
+            Rule::WrittenAnyway => writes::WRITTEN_ANYWAY,
+            Rule::TooLarge => writes::TOO_LARGE,
+            Rule::GaveUp => writes::GAVE_UP,
+            Rule::Disk => writes::DISK,
+            Rule::Recovery | Rule::Throttle => writes::DELAY,
+            Rule::NoSpare => writes::NO_SPARE,
+            Rule::Hurried => writes::HURRIED,
+            Rule::TooFew => writes::TOO_FEW,
+            Rule::Quorum => writes::QUORUM,
+            Rule::Slow => writes::SLOW,
+            Rule::OldLeader => writes::OLD_LEADER,
+            Rule::NewSession | Rule::BrokerSession => writes::BROKER_SESSION,
+            Rule::Follower => writes::FOLLOWER,
+            Rule::Unreachable => writes::UNREACHABLE,
+            Rule::Reset => groups::RESET,
+            Rule::MemberRemoved => groups::MEMBER_REMOVED,
+            Rule::Commits => groups::COMMITS,
+            Rule::Rebalance => groups::REBALANCE,
+            Rule::Pace => groups::PACE,
+            Rule::NoRewind => transactions::NO_REWIND,
+            Rule::ReadUncommitted => transactions::READ_UNCOMMITTED,
+            Rule::TakenOver => transactions::TAKEN_OVER,
+            Rule::TransactionTimeout => transactions::TIMEOUT,
+            Rule::LostMarker => transactions::LOST_MARKER,
+            Rule::OpenTransaction => transactions::OPEN_TRANSACTION,
+            Rule::Deleted => Entry::PLAIN,
+        }
+    }
+}
+
+/// A harm as a verdict states it, without full stop.
+pub(crate) fn clause(harm: &StatedHarm, lang: Lang) -> String {
+    let clause = match harm.impact.kind.family() {
+        Family::Records => records::clause,
+        Family::Writes => writes::clause,
+        Family::Groups => groups::clause,
+        Family::Transactions => transactions::clause,
+    };
+    clause(harm, lang).expect("each harm has a clause in the file of its family")
+}
+
+fn sentences<const N: usize>(some: [Option<String>; N]) -> Words {
+    Some(some.into_iter().flatten().collect())
+}
+
+/// The outages of a harm's figure, in words.
+struct OutageWords {
+    /// `orders/0` or `3 partitions`; `None` if nothing got through in any.
+    partitions: Option<String>,
+    /// `for 8.2 s`
+    length: String,
+}
+
+impl OutageWords {
+    fn of(harm: &StatedHarm, t: &VerdictTexts) -> Option<OutageWords> {
+        let Figure::Outages { intervals, partitions } = &harm.impact.figure else { return None };
+        let all = rough_duration(total(intervals));
+        let length = match intervals[..] {
+            [_] if *partitions > 1 => t.for_up_to(&all),
+            _ if *partitions > 1 => t.for_up_to_in_all(&all),
+            [only] => stretch(only, harm.end, t),
+            _ => t.for_often(&all, &rough_instant(harm.end), &count(intervals.len())),
+        };
+        let partitions = match *partitions {
+            0 => None,
+            1 => Some(harm.partition.clone()),
+            many => Some(t.partitions(&count(many))),
+        };
+        Some(OutageWords { partitions, length })
+    }
+}
+
+fn stretch((from, to): Interval, end_of_run: Time, t: &VerdictTexts) -> String {
+    let length = rough_duration(to.since(from));
+    match to == end_of_run {
+        true => t.for_the_rest(&length, &rough_instant(from)),
+        false => t.for_so_long(&length),
+    }
+}

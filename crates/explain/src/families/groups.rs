@@ -1,0 +1,207 @@
+//! Consumers and their groups: records that they skipped or repeated, and times in which they made
+//! no progress.
+
+use highwater_protocol::Offset;
+use highwater_protocol::group::GroupId;
+use highwater_sim::ledger::DELAY;
+use highwater_sim::ledger::harms::{Figure, Kind, Owner};
+use highwater_sim::waits::WaitKind;
+use highwater_words::{AccountTexts, Lang, count, texts};
+
+use super::{Entry, OutageWords, Words, sentences};
+use crate::assessment::StatedHarm;
+use crate::counterfactual::pace::Pace;
+use crate::diagnosis::{RootCause, WaitCause};
+use crate::message::story::StoryWriter;
+use crate::message::why::value;
+use crate::why::{Because, FaultKind, InGroup};
+
+pub(super) fn clause(harm: &StatedHarm, lang: Lang) -> Option<String> {
+    let words = texts(lang);
+    let t = words.account;
+    let name = &harm.owner;
+    let records = &count(harm.amount());
+    let outage = OutageWords::of(harm, words.verdict);
+    let said = match (harm.impact.kind, &harm.impact.figure) {
+        (Kind::Missed, _) => return Some(words.verdict.missed(name, records)),
+        (Kind::Reads, _) => match outage? {
+            OutageWords { partitions: Some(some), length } => {
+                words.verdict.read_outage_in(name, &some, &length)
+            }
+            OutageWords { length, .. } => words.verdict.read_outage(name, "", &length),
+        },
+        (Kind::Idle, _) => match outage? {
+            OutageWords { partitions: Some(some), length } => t.idle_in(name, &some, &length),
+            OutageWords { length, .. } => t.idle(name, &length),
+        },
+        (Kind::CommitsStuck, _) => t.stuck(name, &outage?.length),
+        (Kind::Skipped, _) => t.skipped(name, records),
+        (Kind::Repeated, _) => t.repeated(name, records),
+        (Kind::ProcessedAndGone, _) => t.gone(name, records),
+        (Kind::Behind, _) => t.behind(name, records),
+        (Kind::NeverRead, _) if harm.lacks_offsets_topic => t.never_works(name),
+        (Kind::NeverRead, _) => t.never_read(name),
+        (Kind::MemberFailed, Figure::Error { error, .. }) => {
+            t.member_failed(name, harm.clients.first()?, error.name())
+        }
+        (Kind::Loop, Figure::Loop { offset, times }) => {
+            t.in_loop(name, &harm.partition, &count(*offset), &count(*times))
+        }
+        (Kind::OffsetWentBack, Figure::Offsets { high, low }) => {
+            went_back(t, name, &harm.partition, *high, *low)
+        }
+        (Kind::OffsetBeyondEnd, Figure::Offsets { high, low }) => {
+            t.beyond_end(name, &harm.partition, &count(*high), &count((*low)?))
+        }
+        _ => return None,
+    };
+    Some(match (harm.impact.others, harm.impact.kind.owner()) {
+        (0, _) => said,
+        (others, Owner::Consumer) => words.verdict.more_consumers(&said, &count(others)),
+        (others, _) => t.more_groups(&said, &count(others)),
+    })
+}
+
+pub(crate) fn went_back(
+    t: &AccountTexts,
+    group: &str,
+    partition: &str,
+    from: Offset,
+    to: Option<Offset>,
+) -> String {
+    match to {
+        Some(to) => t.went_back(group, partition, &count(from), &count(to)),
+        None => t.vanished(group, partition, &count(from)),
+    }
+}
+
+pub(super) const RESET: Entry = Entry {
+    of_records: reset,
+    remedies: |edits, cause| [vec![edits.keep_up(cause)], edits.retention(cause)].concat(),
+    ..Entry::PLAIN
+};
+
+fn reset(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let t = writer.reasons();
+    let evidence = &cause.evidence;
+    let subject = evidence.subject.as_ref()?;
+    let who = &writer.names().node(subject.what.client()?);
+    let settings = evidence.reasons.iter().flat_map(|reason| &reason.settings);
+    let policy = settings.clone().find(|own| own.key == "auto.offset.reset").map(value);
+    let Some(limit) = settings.clone().find(|own| own.key.starts_with("retention.")) else {
+        let is_missing = evidence.find(|because| {
+            matches!(because, Because::Group(InGroup::NoCommittedOffset { .. })).then_some(())
+        });
+        let text = if is_missing.is_some() {
+            t.no_offset(who, &policy?)
+        } else {
+            t.out_of_range(who, &policy?)
+        };
+        return Some(vec![text]);
+    };
+    let pace = subject.what.group().and_then(|group| too_slow(writer, group));
+    let rest = (policy.as_deref() == Some("latest")).then(|| t.latest.to_owned());
+    Some([t.retention(&writer.setting(limit), who)].into_iter().chain(pace.or(rest)).collect())
+}
+
+pub(super) const MEMBER_REMOVED: Entry = Entry {
+    of_records: member_removed,
+    remedies: |edits, cause| vec![edits.fewer_records(cause), edits.longer_timer(cause)],
+    ..Entry::PLAIN
+};
+
+fn member_removed(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let t = writer.reasons();
+    let reason = cause.reason.as_ref()?;
+    let timer = &writer.setting(reason.settings.first()?);
+    let text = match reason.because {
+        Because::Group(InGroup::SessionTimedOut { member }) => {
+            let is_paused = cause.evidence.fault(|it| it == FaultKind::Paused(member)).is_some();
+            let who = &writer.names().node(member);
+            if is_paused { t.member_paused(who, timer) } else { t.member_silent(who, timer) }
+        }
+        Because::Group(InGroup::PollTimedOut { member } | InGroup::MissedRebalance { member }) => {
+            t.member_slow(&writer.names().node(member), timer)
+        }
+        _ => return None,
+    };
+    Some(vec![text])
+}
+
+pub(super) const COMMITS: Entry =
+    Entry { of_records: commits, remedies: |edits, cause| edits.commits(cause), ..Entry::PLAIN };
+
+fn commits(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let is_consumer = |node| writer.run().consumer_index(node).is_some();
+    let crash =
+        cause.evidence.fault(|it| matches!(it, FaultKind::Crashed(node) if is_consumer(node)));
+    let subject = cause.evidence.subject.as_ref()?;
+    let stuck =
+        writer.harms().iter().filter(|it| it.kind == Kind::CommitsStuck).flat_map(|it| &it.parts);
+    let mut stuck = stuck.filter(|it| Some(GroupId(it.of)) == subject.what.group());
+    if let Some(crash) = crash.filter(|_| cause.kind == Some(Kind::Repeated))
+        && stuck.any(|part| part.when.0 < crash.time && crash.time <= part.when.1 + DELAY)
+    {
+        return Some(vec![writer.reasons().stuck_then(&writer.fault(crash))]);
+    }
+    let crashed = crash.map(|_| writer.reasons().crashed_between.to_owned());
+    Some([writer.sentences.reason(cause.reason.as_ref()?)].into_iter().chain(crashed).collect())
+}
+
+pub(super) const REBALANCE: Entry = Entry {
+    of_wait: rebalance,
+    remedies: |edits, cause| {
+        vec![
+            edits.static_member(cause),
+            edits.repair(cause),
+            edits.shorter_timer(cause),
+            edits.fewer_records(cause),
+        ]
+    },
+    ..Entry::PLAIN
+};
+
+fn rebalance(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    use WaitKind::{MemberSession, OldMemberSession};
+    let t = writer.reasons();
+    let expired = wait.timer().filter(|it| matches!(it.kind, MemberSession | OldMemberSession));
+    let Some(session) = expired.or(wait.phase.find(&[MemberSession, OldMemberSession])) else {
+        return writer.plain_wait(wait);
+    };
+    let member = session.peer()?;
+    let name = &writer.names().node(member);
+    let rule = match (expired.and_then(|expired| writer.timer(expired)), session.kind) {
+        (Some(timer), OldMemberSession) => t.old_member(name, &timer),
+        (Some(timer), _) => {
+            let (before, who) = writer.fault_and_subject(wait, &[member]);
+            return sentences([before, Some(t.member_kept_until(&who, &timer))]);
+        }
+        (None, _) if writer.is_static(member) => writer.until(t.static_member.to_owned(), wait),
+        (None, _) => writer.until(t.member_kept(name), wait),
+    };
+    sentences([writer.fault_of(wait), Some(rule)])
+}
+
+pub(super) const PACE: Entry = Entry {
+    of_records: pace,
+    remedies: |edits, cause| {
+        vec![edits.more_partitions(cause), edits.keep_up(cause), edits.fewer_records(cause)]
+    },
+    ..Entry::PLAIN
+};
+
+fn pace(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let schedule = writer.run().schedule();
+    let group = cause.evidence.subject.as_ref()?.what.group()?;
+    let own = too_slow(writer, group)
+        .or_else(|| Some(writer.sentences.reason(cause.reason.as_ref()?)))?;
+    let partitions = writer.run().history().groups[usize::from(group.0)].partitions.len();
+    let idle = schedule.members(group).count().saturating_sub(partitions);
+    let idle = (idle > 0).then(|| writer.reasons().idle_members(&count(idle), &count(partitions)));
+    Some([own].into_iter().chain(idle).collect())
+}
+
+fn too_slow(writer: &StoryWriter, group: GroupId) -> Option<String> {
+    let pace = Pace::if_too_slow(writer.run().schedule(), group)?;
+    Some(writer.reasons().too_slow(&count(pace.capacity), &count(pace.rate)))
+}

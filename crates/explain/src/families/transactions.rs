@@ -1,0 +1,134 @@
+//! Transactions that hang, end wrongly or block readers, and the output of a group.
+
+use highwater_protocol::NodeId;
+use highwater_sim::ledger::harms::{Figure, Kind};
+use highwater_sim::waits::WaitKind;
+use highwater_words::{Lang, TxnTexts, count, texts};
+
+use super::{Entry, Words, sentences};
+use crate::assessment::StatedHarm;
+use crate::diagnosis::{RootCause, WaitCause};
+use crate::message::figures::rough_duration;
+use crate::message::story::StoryWriter;
+use crate::why::{Because, InTransaction, Source};
+
+pub(super) fn clause(harm: &StatedHarm, lang: Lang) -> Option<String> {
+    let t = texts(lang).txn;
+    Some(match harm.impact.figure {
+        Figure::Error { error, .. } => t.stopped_with(&harm.owner, error.name()),
+        _ => records_clause(harm.impact.kind, &harm.owner, harm.amount(), t),
+    })
+}
+
+/// `name` is that of the group or of the producer.
+pub(crate) fn records_clause(kind: Kind, name: &str, records: u64, t: &TxnTexts) -> String {
+    let text = match kind {
+        Kind::Lost => TxnTexts::hidden,
+        Kind::Unwritten => TxnTexts::unwritten,
+        Kind::Exposed => TxnTexts::exposed,
+        Kind::Hanging => TxnTexts::hanging,
+        Kind::WrittenAgain => TxnTexts::written_again,
+        Kind::Reordered => TxnTexts::reordered,
+        Kind::ProcessedOutOfOrder => TxnTexts::out_of_order,
+        Kind::ReadAborted => TxnTexts::read_aborted,
+        Kind::ProducerFailed => return t.stopped(name),
+        _ => TxnTexts::aborted,
+    };
+    text(t, name, &count(records))
+}
+
+pub(super) const NO_REWIND: Entry = Entry {
+    of_records: |writer, _| Some(vec![writer.reasons().no_rewind.to_owned()]),
+    remedies: |edits, cause| vec![edits.on_outputs(cause, "rewind", "true")],
+    ..Entry::PLAIN
+};
+
+pub(super) const READ_UNCOMMITTED: Entry = Entry {
+    of_records: |writer, cause| Some(vec![super::records::unlisted(writer, cause)?]),
+    remedies: |edits, cause| vec![edits.read_committed(cause)],
+    ..Entry::PLAIN
+};
+
+pub(super) const TAKEN_OVER: Entry = Entry {
+    of_records: |writer, cause| {
+        Some(vec![taken_over(writer, cause.evidence.subject.as_ref()?.what.client()?)])
+    },
+    remedies: |edits, cause| vec![edits.own_id(cause)],
+    ..Entry::PLAIN
+};
+
+fn taken_over(writer: &StoryWriter, producer: NodeId) -> String {
+    let t = writer.reasons();
+    let run = writer.run();
+    let names = writer.names();
+    let specs = &run.schedule().producers;
+    let id = run.producer_index(producer).and_then(|it| specs[it].config.transactional_id);
+    let rivals =
+        (0..specs.len()).filter(|it| id.is_some() && specs[*it].config.transactional_id == id);
+    let rivals: Vec<NodeId> =
+        rivals.map(|it| run.producer_node(it)).filter(|it| *it != producer).collect();
+    match rivals[..] {
+        [rival] => t.taken_over(&names.writer(rival), &names.writer(producer)),
+        _ => t.taken_over(t.another_process, &names.writer(producer)),
+    }
+}
+
+pub(super) const TIMEOUT: Entry = Entry {
+    of_records: transaction_timeout,
+    remedies: |edits, cause| edits.transaction_lengths(cause),
+    ..Entry::PLAIN
+};
+
+fn transaction_timeout(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let t = writer.reasons();
+    let run = writer.run();
+    if let Because::Transaction(InTransaction::TransactionFailed { .. }) = cause.because()? {
+        return Some(vec![t.timeout_refused.to_owned()]);
+    }
+    let setting = cause.reason.as_ref()?.settings.first()?;
+    let Source::Client(node) = setting.source else {
+        return Some(vec![t.transaction_timeout(&writer.setting(setting))]);
+    };
+    let spec = &run.schedule().producers[run.producer_index(node)?];
+    let interval = spec
+        .config
+        .transaction_interval
+        .filter(|own| spec.interval.is_some() && *own >= spec.config.transaction_timeout_ms);
+    let member = spec.config.input.map(|it| &run.schedule().consumers[usize::from(it)].config);
+    let poll = member.filter(|it| {
+        it.process_time * u64::from(it.max_poll_records) > spec.config.transaction_timeout_ms
+    });
+    let cause = poll
+        .map(|own| t.whole_poll(&count(own.max_poll_records)))
+        .or(interval.map(|own| writer.sentences.story().long_transactions(&rough_duration(own))));
+    Some([t.transaction_timeout(&writer.setting(setting))].into_iter().chain(cause).collect())
+}
+
+pub(super) const LOST_MARKER: Entry = Entry {
+    of_records: |writer, _| Some(vec![writer.reasons().lost_marker.to_owned()]),
+    of_wait: |writer, _, _| Some(vec![writer.reasons().lost_marker.to_owned()]),
+    ..Entry::PLAIN
+};
+
+pub(super) const OPEN_TRANSACTION: Entry = Entry {
+    of_wait: open_transaction,
+    remedies: |edits, cause| {
+        [
+            edits.bring_back(cause),
+            vec![edits.shorter_transactions(cause), edits.shorter_timer(cause)],
+        ]
+        .concat()
+    },
+    ..Entry::PLAIN
+};
+
+fn open_transaction(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    let t = writer.reasons();
+    let producer = wait.obstacle.nodes.first().map(|node| writer.names().writer(*node));
+    let who = &producer.unwrap_or_else(|| writer.sentences.story().a_producer.to_owned());
+    let rule = match wait.timer().filter(|timer| timer.kind == WaitKind::TransactionEnd) {
+        Some(timeout) => t.open_until(who, &writer.timer(timeout)?),
+        None => writer.until(t.open_transaction(who), wait),
+    };
+    sentences([writer.fault_of(wait), Some(rule)])
+}

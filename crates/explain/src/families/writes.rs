@@ -1,0 +1,347 @@
+//! Writes that stopped, failed or were slow, and the rules by which a partition holds clients up.
+
+use highwater_protocol::{Micros, order};
+use highwater_sim::ledger::harms::{Figure, Kind};
+use highwater_sim::ledger::total;
+use highwater_sim::waits::{Wait, WaitKind, Waiter};
+use highwater_words::{Lang, VerdictTexts, count, texts};
+
+use super::{Entry, OutageWords, Words, sentences};
+use crate::assessment::StatedHarm;
+use crate::diagnosis::{Role, RootCause, WaitCause};
+use crate::message::figures::{rough_duration, short_instant};
+use crate::message::story::StoryWriter;
+use crate::why::{FaultKind, StageKind};
+
+pub(super) fn clause(harm: &StatedHarm, lang: Lang) -> Option<String> {
+    let t = texts(lang).verdict;
+    let others = harm.impact.others;
+    Some(match (harm.impact.kind, &harm.impact.figure) {
+        (_, Figure::NoWrites) => t.no_writes.to_owned(),
+        (_, Figure::StoppedSince { since, .. }) => match &harm.clients[..] {
+            [] => t.stopped(&short_instant(*since)),
+            names => t.stopped_of(&short_instant(*since), &names.join(texts(lang).why.list)),
+        },
+        (Kind::Failed, _) => t.failed(&count(harm.amount())),
+        (Kind::Slow, _) => t.waited(&rough_duration(Micros(harm.amount()))),
+        (Kind::Writes, _) if others == 0 => outage(harm, t)?,
+        (Kind::Writes, _) => t.more_producers(&outage(harm, t)?, &count(others)),
+        (Kind::Leaderless, Figure::Outages { intervals, .. }) => match others {
+            0 => t.no_leader(&harm.partition, &rough_duration(total(intervals))),
+            _ => t.no_leaders(&count(others + 1), &rough_duration(total(intervals))),
+        },
+        _ => return None,
+    })
+}
+
+fn outage(harm: &StatedHarm, t: &VerdictTexts) -> Option<String> {
+    let OutageWords { partitions, length } = OutageWords::of(harm, t)?;
+    let text = match (harm.is_only_producer, &partitions) {
+        (true, None) => VerdictTexts::write_outage,
+        (false, None) => VerdictTexts::write_outage_of,
+        (true, Some(_)) => VerdictTexts::write_outage_in,
+        (false, Some(_)) => VerdictTexts::write_outage_of_in,
+    };
+    let partitions = match (&harm.impact.figure, harm.topic_size) {
+        (&Figure::Outages { partitions: some @ 2.., .. }, Some(all)) if some < all => {
+            t.some_partitions(&count(some), &count(all))
+        }
+        _ => partitions.unwrap_or_default(),
+    };
+    Some(text(t, &harm.owner, &partitions, &length))
+}
+
+pub(super) const WRITTEN_ANYWAY: Entry = Entry {
+    of_records: |writer, cause| {
+        let stages = cause.evidence.stages.iter().filter(|it| it.kind == StageKind::InLog);
+        let records = count(stages.map(|stage| stage.records).sum::<u64>());
+        let error = cause.evidence.subject.as_ref()?.what.error()?;
+        Some(vec![writer.reasons().written_anyway(&records, error.name())])
+    },
+    remedies: |edits, cause| vec![[edits.retries(cause), edits.idempotence(cause)].concat()],
+    ..Entry::PLAIN
+};
+
+pub(super) const TOO_LARGE: Entry = Entry {
+    of_records: |writer, cause| {
+        let stage = cause.stage.as_ref()?;
+        let owner = match writer.names().is_broker(stage.node) {
+            true => writer.reasons().the_leader.to_owned(),
+            false => writer.names().writer(stage.node),
+        };
+        Some(vec![writer.reasons().too_large(&writer.setting(&stage.setting?), &owner)])
+    },
+    remedies: |edits, cause| edits.sizes(cause),
+    ..Entry::PLAIN
+};
+
+pub(super) const GAVE_UP: Entry =
+    Entry { of_records: gave_up, remedies: |edits, cause| edits.patience(cause), ..Entry::PLAIN };
+
+fn gave_up(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let t = writer.reasons();
+    let stage = cause.stage.as_ref()?;
+    let who = &writer.names().writer(stage.node);
+    let limit = stage.setting.map(|setting| writer.setting(&setting));
+    Some(vec![match (stage.kind, limit, stage.error.map(|error| error.name())) {
+        (StageKind::Died, ..) => t.died(who),
+        (StageKind::UnknownTopic, Some(limit), _) => t.no_metadata(who, &limit),
+        (_, Some(limit), Some(error)) => t.no_retry(who, error, &limit),
+        (_, Some(limit), None) => t.timed_out(who, &limit),
+        (.., error) => t.refused(who, error?),
+    }])
+}
+
+pub(super) const DISK: Entry = Entry {
+    remedies: |edits, cause| [vec![edits.repair(cause)], edits.storage(cause)].concat(),
+    of_wait: |writer, _, wait| sentences([writer.fault_of(wait), writer.lasted(wait)]),
+    ..Entry::PLAIN
+};
+
+/// A recovery or a throttle.
+pub(super) const DELAY: Entry = Entry {
+    of_wait: |writer, _, wait| {
+        sentences([writer.fault_of(wait), writer.delay(wait, wait.phase.wait.as_ref()?)])
+    },
+    remedies: |edits, cause| edits.storage(cause),
+    ..Entry::PLAIN
+};
+
+pub(super) const NO_SPARE: Entry = Entry {
+    of_records: super::records::lost_copies,
+    of_wait: no_spare,
+    remedies: |edits, cause| {
+        vec![
+            edits.usual_minimum(cause),
+            edits.three_replicas(cause),
+            edits.move_first(cause),
+            edits.without_keys(cause),
+            edits.lower_minimum(cause),
+        ]
+    },
+};
+
+fn no_spare(writer: &StoryWriter, cause: &RootCause, wait: &WaitCause) -> Words {
+    let t = writer.reasons();
+    let phase = &wait.phase;
+    let blocking = phase.wait.as_ref()?;
+    let partition = writer.names().partition(phase.partition());
+    let replicas = writer.replicas_in(phase).len();
+    let rule = match blocking.kind {
+        WaitKind::InternalTopic => t.too_few_brokers(match phase.outage.waiter {
+            Waiter::Producer(_) => "transaction.state.log.replication.factor",
+            _ => "offsets.topic.replication.factor",
+        }),
+        WaitKind::EligibleReplica if replicas == 1 => t.one_replica(partition),
+        // A reassignment can add replicas while an obstacle lasts.
+        WaitKind::MinIsr if replicas as u64 == blocking.number => {
+            t.no_spare(partition, &count(replicas), &writer.minimum_in(phase))
+        }
+        WaitKind::MinIsr if (replicas as u64) < blocking.number => {
+            t.below_minimum(partition, &count(replicas), &writer.minimum_in(phase))
+        }
+        _ => return too_few(writer, cause, wait),
+    };
+    sentences([writer.fault_of(wait), Some(rule), writer.lasted(wait)])
+}
+
+pub(super) const HURRIED: Entry = Entry {
+    of_wait: hurried,
+    remedies: |edits, cause| vec![edits.wait_for_isr(cause), edits.lower_minimum(cause)],
+    ..Entry::PLAIN
+};
+
+fn hurried(writer: &StoryWriter, cause: &RootCause, wait: &WaitCause) -> Words {
+    let t = writer.reasons();
+    let (stop, missing) = wait.obstacle.hurried?;
+    let minimum = &writer.minimum_in(&wait.phase);
+    if matches!(stop.kind, FaultKind::Restarted(_)) && writer.diagnosis().like(cause).count() > 1 {
+        return Some(vec![t.hurried_roll(minimum)]);
+    }
+    let stopped = &writer.names().node(stop.kind.node()?);
+    let rule = match wait.obstacle.is_during_move {
+        true => t.hurried_move(stopped, minimum),
+        false => t.hurried(stopped, &writer.names().node(missing), minimum),
+    };
+    sentences([Some(rule), writer.lasted(wait)])
+}
+
+pub(super) const TOO_FEW: Entry = Entry {
+    of_wait: too_few,
+    remedies: |edits, cause| {
+        let first =
+            vec![edits.eligible_replicas(cause), edits.one_at_a_time(cause), edits.spread(cause)];
+        let last = vec![
+            edits.repair(cause),
+            edits.three_replicas(cause),
+            edits.one_more_replica(cause),
+            edits.lower_minimum(cause),
+            edits.allow_unclean(cause),
+        ];
+        [first, edits.bring_back(cause), last].concat()
+    },
+    ..Entry::PLAIN
+};
+
+fn too_few(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    let t = writer.reasons();
+    let phase = &wait.phase;
+    let blocking = phase.wait.as_ref()?;
+    let partition = writer.names().partition(phase.partition());
+    let replicas = writer.replicas_in(phase);
+    let is_down = |node| {
+        let mut faults = phase.faults.iter().filter(|fault| fault.kind.node() == Some(node));
+        faults.any(|it| it.kind != FaultKind::Paused(node) && it.kind.stops_process())
+    };
+    let eligible = &writer.names().any_of(&blocking.peers);
+    let rule = match blocking.kind {
+        WaitKind::MinIsr => t.too_few(&count(blocking.peers.len()), &writer.minimum_in(phase)),
+        WaitKind::Acks => writer.said(phase, &[blocking]),
+        _ if phase.find(&[WaitKind::OutOfSync]).is_some() => t.only_in_sync(eligible),
+        _ if !replicas.iter().copied().all(is_down) => t.only_eligible(eligible),
+        _ if replicas.len() == 2 => t.both_down(partition),
+        _ => t.all_down(partition, &count(replicas.len())),
+    };
+    sentences([writer.fault_of(wait), Some(writer.until(rule, wait))])
+}
+
+pub(super) const QUORUM: Entry = Entry {
+    of_wait: |writer, _, wait| {
+        let rule = writer.delay(wait, wait.phase.wait.as_ref()?)?;
+        sentences([writer.fault_of(wait), Some(writer.until(rule, wait))])
+    },
+    remedies: |edits, cause| {
+        let first = vec![edits.third_site(), edits.more_controllers(2), edits.repair(cause)];
+        [first, edits.bring_back(cause), vec![edits.more_controllers(4)]].concat()
+    },
+    ..Entry::PLAIN
+};
+
+pub(super) const SLOW: Entry = Entry {
+    of_wait: slow,
+    remedies: |edits, cause| {
+        vec![edits.repair(cause), edits.stop_blocking(cause), edits.larger_batches(cause)]
+    },
+    ..Entry::PLAIN
+};
+
+fn slow(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    let phase = &wait.phase;
+    let kind = phase.wait.as_ref()?.kind;
+    let same: Vec<&Wait> = phase.phase.chain.iter().filter(|it| it.kind == kind).collect();
+    let effect = phase.find(&[WaitKind::CatchUp]).map(|_| writer.reasons().cannot_catch_up.into());
+    sentences([Some(writer.said(phase, &same)), effect, writer.lasted(wait)])
+}
+
+pub(super) const OLD_LEADER: Entry = Entry {
+    of_wait: old_leader,
+    remedies: |edits, cause| vec![edits.shorter_timer(cause)],
+    ..Entry::PLAIN
+};
+
+fn old_leader(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    let t = writer.reasons();
+    let names = writer.names();
+    let phase = &wait.phase;
+    let blocking = phase.wait.as_ref()?;
+    let client = &names.writer(blocking.node);
+    let attempt =
+        phase.phase.chain.iter().find(|it| it.kind.is_attempt() && it.node == blocking.node);
+    let former = attempt.and_then(Wait::peer).filter(|peer| Some(*peer) != blocking.peer());
+    let rule = match (blocking.kind, phase.find(&[WaitKind::Metadata]), former) {
+        (WaitKind::DeadConnection, ..) => t.dead_connection(client, &names.nodes(&blocking.peers)),
+        (WaitKind::Backoff, ..) => t.backoff(client),
+        (WaitKind::NewLeader, Some(metadata), _) => writer.said(phase, &[metadata]),
+        (WaitKind::NewLeader, _, Some(former)) => t.old_leader(client, &names.node(former)),
+        _ => writer.said(phase, &[blocking]),
+    };
+    sentences([writer.fault_of(wait), Some(writer.until(rule, wait))])
+}
+
+pub(super) const BROKER_SESSION: Entry = Entry {
+    of_wait: broker_session,
+    remedies: |edits, cause| {
+        vec![edits.controlled_shutdown(cause), edits.repair(cause), edits.shorter_timer(cause)]
+    },
+    ..Entry::PLAIN
+};
+
+fn broker_session(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    use WaitKind::{BrokerSession, NewBrokerSession};
+    let t = writer.reasons();
+    let obstacle = &wait.obstacle;
+    let nodes = order::distinct(obstacle.nodes.iter().copied());
+    if !obstacle.has_wait(BrokerSession) && !obstacle.has_wait(NewBrokerSession) {
+        return writer.plain_wait(wait);
+    }
+    let brokers = &writer.run().schedule().brokers;
+    let is_abrupt = wait.phase.faults.iter().any(|fault| fault.kind.is_planned())
+        && brokers.iter().any(|spec| !spec.config.controlled_shutdown_enable);
+    let (before, who) = match is_abrupt {
+        true => (Some(t.no_handover.to_owned()), writer.names().nodes(&nodes)),
+        false => writer.fault_and_subject(wait, &nodes),
+    };
+    let many = &count(nodes.len());
+    let expired = wait.timer().filter(|it| matches!(it.kind, BrokerSession | NewBrokerSession));
+    let timer = expired.and_then(|expired| Some((expired.kind, writer.timer(expired)?)));
+    let rule = match (timer, obstacle.role.map(|role| writer.role(role))) {
+        (Some((NewBrokerSession, timer)), _) => t.new_session(&who, &timer, many),
+        (Some((_, timer)), Some(role)) => t.stayed_until(&who, role, &timer, many),
+        (Some((_, timer)), None) => t.old_session(&who, &timer),
+        (None, Some(role)) => writer.until(t.stayed(&who, role), wait),
+        (None, None) => return writer.plain_wait(wait),
+    };
+    let is_news = expired.is_none() && obstacle.role == Some(Role::Follower);
+    sentences([before, Some(rule), is_news.then(|| t.waits_for_isr.to_owned())])
+}
+
+pub(super) const FOLLOWER: Entry = Entry {
+    of_wait: follower,
+    remedies: |edits, cause| {
+        vec![edits.repair(cause), edits.shorter_timer(cause), edits.stop_blocking(cause)]
+    },
+    ..Entry::PLAIN
+};
+
+fn follower(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    let t = writer.reasons();
+    let phase = &wait.phase;
+    let blocking = phase.wait.as_ref()?;
+    let is_read = matches!(phase.outage.waiter, Waiter::Consumer(_) | Waiter::Group(_))
+        && phase.partition() == phase.outage.partition;
+    let waiter = if is_read { t.watermark } else { "acks=all" };
+    let who = &writer.names().nodes(&blocking.peers);
+    let lag = wait.timer().filter(|timer| timer.kind == WaitKind::Followers);
+    let rule = match (blocking.kind, lag) {
+        (WaitKind::RecentFollowers, _) => writer.until(t.recent_follower(who), wait),
+        (_, Some(lag)) => {
+            t.follower_left(waiter, who, &writer.timer(lag)?, &count(blocking.peers.len()))
+        }
+        (_, None) => writer.until(t.follower(waiter, who), wait),
+    };
+    sentences([writer.fault_of(wait), Some(rule)])
+}
+
+pub(super) const UNREACHABLE: Entry = Entry {
+    of_wait: unreachable,
+    remedies: |edits, cause| {
+        [vec![edits.near_replica(cause), edits.repair(cause)], edits.bring_back(cause)].concat()
+    },
+    ..Entry::PLAIN
+};
+
+fn unreachable(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
+    use WaitKind::{Cut, NoMember, RequestsCut, ResponsesCut};
+    let phase = &wait.phase;
+    let blocking = phase.wait.as_ref()?;
+    match blocking.kind {
+        NoMember => writer.plain_wait(wait),
+        Cut | RequestsCut | ResponsesCut => {
+            let is_of_client = !writer.names().is_broker(blocking.node)
+                && blocking.peer() == writer.leader_in(phase);
+            let state = writer.until(writer.said(phase, &phase.states()), wait);
+            sentences([Some(state), is_of_client.then(|| writer.reasons().stays_leader.into())])
+        }
+        _ => sentences([writer.fault_of(wait), writer.lasted(wait)]),
+    }
+}

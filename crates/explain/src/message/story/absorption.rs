@@ -1,0 +1,70 @@
+//! Line two of a run without harm: what absorbed each fault.
+
+use highwater_protocol::order;
+use highwater_words::count;
+
+use super::StoryWriter;
+use crate::diagnosis::{Absorber, Absorption, Rule};
+use crate::message::figures::{rough_duration, rough_instant};
+use crate::why::{Fault, FaultKind};
+
+impl StoryWriter<'_> {
+    /// One sentence each. A known bug goes first, and a change that was asked for last.
+    pub(super) fn reasons_without_harm(&self) -> Vec<String> {
+        let absorbed = self.diagnosis.absorptions.iter().map(|it| self.absorbed(it));
+        let mut all: Vec<String> = absorbed.collect();
+        if let Some(change) = &self.diagnosis.change {
+            match (change.rule, self.reason_of(change)) {
+                (Rule::KnownBug, Some(reason)) => all.insert(0, reason),
+                (rule, reason) if rule == Rule::Handover || all.is_empty() => all.extend(reason),
+                _ => {}
+            }
+        }
+        all.into_iter().map(crate::message::capital).collect()
+    }
+
+    fn absorbed(&self, Absorption { faults, by, in_sync }: &Absorption) -> String {
+        let t = highwater_words::absorbed(self.sentences.lang());
+        let nodes = order::distinct(faults.iter().filter_map(|fault| fault.kind.node()));
+        let who = &self.names().nodes(&nodes);
+        let many = &count(nodes.len());
+        let rest = &t.in_sync(&count(*in_sync));
+        let mut distinct = faults.clone();
+        order::sort_by_key(&mut distinct, |fault| fault.kind);
+        distinct.dedup_by_key(|fault| fault.kind);
+        let fault = &self.sentences.happened(&distinct, false);
+        match by {
+            Absorber::Handover
+                if matches!(faults[0].kind, FaultKind::Restarted(_)) && nodes.len() > 1 =>
+            {
+                t.roll(&self.roll(&distinct), rest)
+            }
+            Absorber::NoReplica => t.no_replica(who),
+            Absorber::Follower => t.follower(who, rest, many),
+            Absorber::Handover => t.handover(who, rest, many),
+            Absorber::LateHandover(length) => t.late_handover(who, &rough_duration(*length)),
+            Absorber::Replaced => t.replaced(fault, rest),
+            Absorber::Dropped(followers) => t.dropped(fault, &self.names().nodes(followers), rest),
+            Absorber::Copied => t.copied(fault),
+            Absorber::NoControllerNeeded => t.no_controller(fault),
+            Absorber::Majority => t.majority(fault),
+            Absorber::TooShort => t.too_short(fault),
+            Absorber::NoChange => t.no_change(fault),
+            Absorber::NobodyWaited => t.nobody_waited(fault),
+            Absorber::Planned => {
+                self.closed(self.reasons().at(fault, &rough_instant(faults[0].time)))
+            }
+        }
+    }
+
+    /// `6 brokers restarted, in 3 racks`
+    pub(super) fn roll(&self, restarts: &[Fault]) -> String {
+        let schedule = self.run().schedule();
+        let brokers = restarts.iter().filter_map(|fault| schedule.broker(fault.kind.node()?));
+        let racks = order::distinct(brokers.filter_map(|spec| spec.config.broker_rack)).len();
+        match racks > 1 && racks < restarts.len() {
+            true => self.texts().roll_by_rack(&count(restarts.len()), &count(racks)),
+            false => self.texts().roll(&count(restarts.len())),
+        }
+    }
+}

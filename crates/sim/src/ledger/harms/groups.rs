@@ -1,0 +1,339 @@
+//! How each consumer group fares, apart from the records that the ledger counts: whether it could
+//! read and commit at all, and how far it has come.
+
+use highwater_protocol::config::CommitMode;
+use highwater_protocol::config::ConsumerConfig;
+use highwater_protocol::group::GroupId;
+use highwater_protocol::message::IsolationLevel;
+use highwater_protocol::{ErrorCode, Event, FactId, Micros, Offset, PartitionId, Time};
+
+use super::{Harm, Kind, Part, SLOW};
+use crate::history::{GroupHistory, GroupPartition, Interval};
+use crate::ledger::{DELAY, GroupLedger, Ledger, clipped, total};
+use crate::{Run, TraceEvent};
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct GroupHealth {
+    /// Since when it has lacked a coordinator, if no member ever got a position.
+    pub never_read: Option<Time>,
+    /// In order of time, like `rewinds`.
+    pub failures: Vec<Failure>,
+    pub rewinds: Vec<Rewind>,
+    /// When a committed offset stood still because commits failed or hung, outside of outages.
+    pub stuck: Vec<(PartitionId, Interval)>,
+    /// How many committed records wait at the end, where a member reads but doesn't keep up.
+    pub behind: Vec<(PartitionId, u64)>,
+    /// The committed offset and the leader's log end, where the first is greater at the end.
+    pub beyond: Vec<(PartitionId, Offset, Offset)>,
+    /// The lag in all partitions at the end; `None` without a committed offset.
+    pub lag: Option<Offset>,
+}
+
+/// A member's application got an error, and no longer reads a partition.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Failure {
+    pub time: Time,
+    /// Its index in the schedule.
+    pub consumer: u16,
+    pub partition: PartitionId,
+    pub error: ErrorCode,
+}
+
+/// A new coordinator found a lower committed offset than the last one had, or none.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Rewind {
+    pub time: Time,
+    pub fact: FactId,
+    pub partition: PartitionId,
+    pub from: Offset,
+    pub to: Option<Offset>,
+}
+
+impl GroupHealth {
+    /// By group id.
+    pub fn of(run: &Run, ledger: &Ledger) -> Vec<GroupHealth> {
+        let each = run.schedule().groups().zip(&run.history().groups).zip(&ledger.groups);
+        each.map(|(((group, _), history), ledger)| {
+            GroupReader { run, group, history, ledger }.health()
+        })
+        .collect()
+    }
+
+    /// How long committed offsets stood still, in the partition where that was longest.
+    pub fn time_stuck(&self) -> Micros {
+        let sum = |own: &[(PartitionId, Interval)]| {
+            total(&own.iter().map(|(_, when)| *when).collect::<Vec<Interval>>())
+        };
+        self.stuck.chunk_by(|a, b| a.0 == b.0).map(sum).max().unwrap_or_default()
+    }
+}
+
+/// The harms that only the health of the groups shows.
+pub(super) fn harms(run: &Run, groups: &[GroupHealth]) -> [Option<Harm>; 6] {
+    let harm = |kind, parts: &dyn Fn(u16, &GroupHealth) -> Vec<Part>| {
+        Harm::new(kind, (0..).zip(groups).flat_map(|(id, group)| parts(id, group)))
+    };
+    [
+        harm(Kind::NeverRead, &|id, group| {
+            let first = run.history().groups[usize::from(id)].partitions.first();
+            let part = Part::state(id, first.map(|it| it.partition), 1);
+            Vec::from_iter(group.never_read.map(|since| Part { when: (since, run.now()), ..part }))
+        }),
+        harm(Kind::MemberFailed, &|id, group| {
+            group.failures.iter().map(|it| Part::state(id, Some(it.partition), 1)).collect()
+        }),
+        harm(Kind::OffsetWentBack, &|id, group| {
+            group.rewinds.iter().map(|it| Part::state(id, Some(it.partition), 1)).collect()
+        }),
+        harm(Kind::OffsetBeyondEnd, &|id, group| {
+            group
+                .beyond
+                .iter()
+                .map(|(partition, ..)| Part::state(id, Some(*partition), 1))
+                .collect()
+        }),
+        harm(Kind::CommitsStuck, &|id, group| {
+            group.stuck.iter().map(|(partition, when)| Part::time(id, *partition, *when)).collect()
+        }),
+        harm(Kind::Behind, &|id, group| {
+            group.behind.iter().map(|(it, records)| Part::state(id, Some(*it), *records)).collect()
+        }),
+    ]
+}
+
+/// The member that has a partition at a time, by its index in the schedule.
+pub fn owner_at(partition: &GroupPartition, time: Time) -> Option<u16> {
+    partition.owners.iter().rfind(|(since, _)| *since <= time)?.1
+}
+
+/// Whether a partition stayed with its member for all of an interval.
+fn has_kept(partition: &GroupPartition, (from, to): Interval) -> bool {
+    partition.owners.iter().all(|(time, _)| *time <= from || to < *time)
+}
+
+struct GroupReader<'a> {
+    run: &'a Run,
+    group: GroupId,
+    history: &'a GroupHistory,
+    ledger: &'a GroupLedger,
+}
+
+impl GroupReader<'_> {
+    fn health(&self) -> GroupHealth {
+        let events = self.events();
+        let partitions = &self.history.partitions;
+        let failure = |&(time, consumer, event): &(Time, u16, Event)| match event {
+            Event::ConsumerFailed { partition, error } => {
+                Some(Failure { time, consumer, partition, error })
+            }
+            _ => None,
+        };
+        let failures: Vec<Failure> = events.iter().filter_map(failure).collect();
+        let has_read = !failures.is_empty() || partitions.iter().any(|it| !it.position.is_empty());
+        let lost = events.iter().find(|(.., event)| matches!(event, Event::CoordinatorLost { .. }));
+        let hindrances = self.hindrances(&events);
+        let lags = partitions.iter().filter_map(|own| own.lag(self.run.history(), self.run.now()));
+        GroupHealth {
+            never_read: lost.map(|(time, ..)| *time).filter(|_| !has_read),
+            failures,
+            rewinds: self.rewinds(),
+            stuck: partitions.iter().flat_map(|own| self.stuck(own, &hindrances)).collect(),
+            behind: partitions.iter().filter_map(|own| self.behind(own)).collect(),
+            beyond: partitions.iter().filter_map(|own| self.beyond(own)).collect(),
+            lag: lags.reduce(|sum, lag| sum + lag),
+        }
+    }
+
+    /// What the members have reported, each with the member's index.
+    fn events(&self) -> Vec<(Time, u16, Event)> {
+        let members = self.run.schedule().members(self.group);
+        let nodes: Vec<_> =
+            members.map(|(index, _)| (self.run.consumer_node(index.into()), index)).collect();
+        let facts = self.run.trace().facts.iter().filter_map(|(_, fact)| {
+            let TraceEvent::Node(event) = fact.event else { return None };
+            let (_, index) = nodes.iter().find(|(node, _)| *node == fact.node)?;
+            Some((fact.time, *index, event))
+        });
+        facts.collect()
+    }
+
+    fn commit_mode(&self, consumer: u16) -> CommitMode {
+        self.run.schedule().consumers[usize::from(consumer)].config.commit
+    }
+
+    /// When a member's commit failed, and when one that commits by itself had no coordinator.
+    fn hindrances(&self, events: &[(Time, u16, Event)]) -> Vec<(u16, Interval)> {
+        let mut found: Vec<(u16, Interval)> = Vec::new();
+        for &(time, member, event) in events {
+            match event {
+                Event::CommitFailed { .. } => found.push((member, (time, time))),
+                Event::CoordinatorLost { .. } if self.commit_mode(member) != CommitMode::Never => {
+                    found.push((member, (time, Time::NEVER)));
+                }
+                Event::CoordinatorReached { .. } => {
+                    let is_open =
+                        |it: &&mut (u16, Interval)| (it.0, it.1.1) == (member, Time::NEVER);
+                    found.iter_mut().filter(is_open).for_each(|(_, when)| when.1 = time);
+                }
+                _ => {}
+            }
+        }
+        found
+    }
+
+    fn rewinds(&self) -> Vec<Rewind> {
+        let Some(partition) = self.history.offsets_partition else { return Vec::new() };
+        let loaded = TraceEvent::Node(Event::CoordinatorLoaded { partition });
+        let mut found = Vec::new();
+        for (id, fact) in self.run.trace().facts.iter().filter(|(_, it)| it.event == loaded) {
+            let time = fact.time;
+            found.extend(self.history.partitions.iter().filter_map(|own| {
+                // A deleted topic takes its committed offsets with it.
+                self.run.history().partition(own.partition)?.change_at(time)?;
+                let from = own.committed_at(Time(time.0.checked_sub(1)?))?;
+                let (partition, to) = (own.partition, own.committed_at(time));
+                (to < Some(from)).then_some(Rewind { time, fact: *id, partition, from, to })
+            }));
+        }
+        found
+    }
+
+    fn stuck(
+        &self,
+        own: &GroupPartition,
+        hindrances: &[(u16, Interval)],
+    ) -> Vec<(PartitionId, Interval)> {
+        let Some((first, start)) = own.position.first_point() else { return Vec::new() };
+        let outages = self.ledger.outages.partitions.iter().find(|it| it.0 == own.partition);
+        let outages = outages.map_or(&[][..], |(_, own)| own);
+        // Such a member has nothing to commit while only a marker is behind its last record.
+        let stops_at_markers = self.run.history().last_stable(own.partition).is_some()
+            && self.run.schedule().members(self.group).any(|it| !it.1.config.commits_past_markers);
+        let usual = |config: &ConsumerConfig| match config.commit {
+            CommitMode::Automatic => config.auto_commit_interval_ms,
+            _ => Micros::ZERO,
+        };
+        let least =
+            self.run.schedule().members(self.group).map(|(_, spec)| usual(&spec.config)).min();
+        let within = |(since, committed): (Time, Offset), until: Time| {
+            let committed = if committed < 0 { start } else { committed };
+            let committed = committed + Offset::from(stops_at_markers);
+            let ahead = own.position.reached(committed + 1, since)?;
+            let failed = hindrances.iter().find_map(|(member, (lost, back))| {
+                let from = ahead.max(*lost);
+                let counts = from <= *back && from < until && owner_at(own, from) == Some(*member);
+                counts.then_some((*member, from))
+            });
+            let first_failure = failed.map_or(until, |(_, from)| from);
+            let (member, from) = self.overdue(own, since, (ahead, first_failure)).or(failed)?;
+            let handover = own.owners.iter().map(|(time, _)| *time).find(|time| *time > from);
+            let when = (from, handover.map_or(until, |time| time.min(until)));
+            let config = &self.run.schedule().consumers[usize::from(member)].config;
+            // Only the script's next `commit` could show whether commits still fail.
+            if config.commit == CommitMode::Never && when.1 == self.run.now() {
+                return None;
+            }
+            let idle = total(&clipped(outages, when).collect::<Vec<Interval>>());
+            (when.1.since(from) > DELAY + usual(config).max(idle)).then_some((own.partition, when))
+        };
+        let starts = [(first, -1)].into_iter().chain(own.committed.iter());
+        let ends = own.committed.iter().map(|(time, _)| time).chain([self.run.now()]);
+        let long = starts
+            .zip(ends)
+            .filter(|((since, _), until)| until.since(*since) > DELAY + least.unwrap_or_default());
+        let deleted = self.run.history().partition(own.partition).and_then(|it| it.deleted_at());
+        let end = deleted.unwrap_or(Time::NEVER);
+        long.filter_map(|(start, until)| within(start, until.min(end))).collect()
+    }
+
+    /// A commit that hangs reports nothing. So this is the member that read on after it must have
+    /// sent an automatic one, and when that was due. It had offsets to commit from `ahead` on.
+    fn overdue(
+        &self,
+        own: &GroupPartition,
+        last_commit: Time,
+        (ahead, until): Interval,
+    ) -> Option<(u16, Time)> {
+        let member = owner_at(own, ahead)?;
+        let config = &self.run.schedule().consumers[usize::from(member)].config;
+        if config.commit != CommitMode::Automatic {
+            return None;
+        }
+        let interval = config.auto_commit_interval_ms;
+        // Most commits come in time, and the search below looks at all partitions for each one.
+        if ahead + interval + DELAY * 2 >= until {
+            return None;
+        }
+        // When the member next finishes a record, in any partition that it has had since `ahead`.
+        let next = |after: &dyn Fn(&GroupPartition) -> Option<Time>| {
+            let all = self.history.partitions.iter();
+            let each = all.filter(|it| owner_at(it, ahead) == Some(member)).filter_map(|it| {
+                let from = after(it)?;
+                let read = it.position.reached(it.position.at(from)? + 1, from)?;
+                has_kept(it, (ahead, read)).then_some(read)
+            });
+            each.min()
+        };
+        // A commit waits for the next poll. One in the background takes what that poll has stored.
+        let due = ahead.max(last_commit + interval);
+        let (due, sent) = match config.commits_in_background {
+            true => {
+                let stored = self.end_of_poll(own, config, ahead)?;
+                (due, next(&|_| Some(stored + interval))?)
+            }
+            false => (
+                self.end_of_poll(own, config, due)?,
+                next(&|it| self.end_of_poll(it, config, ahead + interval))?,
+            ),
+        };
+        let reads_on = next(&|_| Some(sent + DELAY * 2))?;
+        (has_kept(own, (ahead, reads_on)) && reads_on < until).then_some((member, due))
+    }
+
+    /// When a member is done with all records of a partition that it can have in hand at `time`.
+    fn end_of_poll(
+        &self,
+        own: &GroupPartition,
+        config: &ConsumerConfig,
+        time: Time,
+    ) -> Option<Time> {
+        if config.process_time == Micros::ZERO {
+            return Some(time);
+        }
+        let history = self.run.history();
+        let committed = history.partition(own.partition)?.high_watermark.at(time)?;
+        // Markers and aborted records don't count against `max.poll.records`.
+        let full = match history.last_stable(own.partition) {
+            Some(_) => committed,
+            None => own.position.at(time)? + Offset::from(config.max_poll_records),
+        };
+        own.position.reached(committed.min(full), time)
+    }
+
+    fn behind(&self, own: &GroupPartition) -> Option<(PartitionId, u64)> {
+        let now = self.run.now();
+        let position = own.position.last()?;
+        let member = &self.run.schedule().consumers[usize::from(owner_at(own, now)?)];
+        let history = self.run.history();
+        history.partition(own.partition)?.change_at(now)?;
+        let waits = member.config.isolation_level == IsolationLevel::ReadCommitted;
+        let stable = history.last_stable(own.partition).filter(|_| waits);
+        let committed = stable.unwrap_or(&history.partition(own.partition)?.high_watermark);
+        let long_ago = Time(now.0.checked_sub((SLOW + member.config.process_time).0)?);
+        let is_late = committed.at(long_ago)? > position && !self.ledger.outages.lasts_until(now);
+        let records = u64::try_from(committed.last()? - position).ok()?;
+        (is_late && records > 0).then_some((own.partition, records))
+    }
+
+    fn beyond(&self, own: &GroupPartition) -> Option<(PartitionId, Offset, Offset)> {
+        let partition = self.run.history().partition(own.partition)?;
+        let registration = &partition.changes.last()?.2.registration;
+        let end_of =
+            |broker| partition.replica(broker)?.log_end_offset.last().filter(|end| *end >= 0);
+        // A leader that has lost the end of its log is about to be replaced from the ISR.
+        let in_sync = registration.isr.iter().filter_map(|broker| end_of(*broker));
+        let end = in_sync.fold(end_of(registration.leader?)?, Offset::max);
+        let committed = own.committed_at(self.run.now())?;
+        (committed > end).then_some((own.partition, committed, end))
+    }
+}

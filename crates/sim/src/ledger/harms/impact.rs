@@ -1,0 +1,306 @@
+//! What there is to say of each harm: whose it is, and its figure.
+
+use std::cmp::Reverse;
+
+use highwater_protocol::{ErrorCode, Event, Micros, Offset, PartitionId, Time};
+
+use super::{GroupHealth, Harm, Kind, Owner, Part, Unit};
+use crate::ledger::{Answer, DELAY, Interval, Ledger, Outages, total};
+use crate::{Run, TraceEvent};
+
+/// A harm as a verdict states it, and as a picture labels it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Impact {
+    pub kind: Kind,
+    /// The index of the owner that fared worst.
+    pub of: u16,
+    /// How many more owners have the harm.
+    pub others: usize,
+    /// The partition that the figure is about, if it is about one.
+    pub partition: Option<PartitionId>,
+    pub figure: Figure,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Figure {
+    /// In the unit of the kind.
+    Amount(u64),
+    /// Ascending, and never empty. They are those of the worst of so many `partitions`, or with 0
+    /// those in which nothing got through in any.
+    Outages {
+        intervals: Vec<Interval>,
+        partitions: usize,
+    },
+    /// No write has succeeded since then. The producers are named if others fared better.
+    StoppedSince {
+        since: Time,
+        producers: Vec<u16>,
+    },
+    /// No write succeeded at all.
+    NoWrites,
+    /// A committed offset, and the lower one that the coordinator or the log has instead.
+    Offsets {
+        high: Offset,
+        low: Option<Offset>,
+    },
+    Loop {
+        offset: Offset,
+        times: u64,
+    },
+    /// What stopped a producer or a consumer, with its index.
+    Error {
+        client: u16,
+        error: ErrorCode,
+    },
+}
+
+impl Impact {
+    /// The parts of its harm that the figure is about.
+    pub fn parts(&self, harm: &Harm, end: Time) -> Vec<Part> {
+        let is_meant = |part: &&Part| match &self.figure {
+            Figure::NoWrites => true,
+            Figure::StoppedSince { since, .. } => {
+                part.when.1 == end && part.when.0 + DELAY >= *since
+            }
+            Figure::Amount(_) if self.is_of_all() => true,
+            _ if part.of != self.of => false,
+            Figure::Outages { intervals, .. } if self.kind == Kind::CommitsStuck => {
+                intervals.contains(&part.when)
+            }
+            Figure::Offsets { .. } | Figure::Loop { .. } => part.partition == self.partition,
+            _ => true,
+        };
+        let meant: Vec<Part> = harm.parts.iter().filter(is_meant).copied().collect();
+        if meant.is_empty() { harm.parts.clone() } else { meant }
+    }
+
+    /// Whether an amount is the sum over all owners, as for the records in a topic.
+    fn is_of_all(&self) -> bool {
+        let is_of_producers = self.kind.owner() == Owner::Producer && self.kind != Kind::Slow;
+        is_of_producers || self.kind.is_of_output()
+    }
+}
+
+/// Reads the impacts of a run's harms from its ledger.
+pub(super) struct Impacts<'a> {
+    pub run: &'a Run,
+    pub ledger: &'a Ledger,
+    pub groups: &'a [GroupHealth],
+}
+
+impl Impacts<'_> {
+    /// None for a harm that another one has said all about.
+    pub(super) fn of(&self, harm: &Harm) -> Vec<Impact> {
+        let impact = match harm.kind {
+            Kind::Writes => return self.of_writes(),
+            Kind::Failed if self.stopped_writes().is_none() && !self.has_acknowledged() => {
+                let amount = by_amount(harm);
+                return vec![Impact { figure: Figure::NoWrites, ..amount.clone() }, amount];
+            }
+            Kind::Reads => {
+                let outages = self.ledger.consumers.iter().map(|consumer| &consumer.outages);
+                worst_outages(harm.kind, outages)
+            }
+            Kind::Idle => self.idle(),
+            Kind::Leaderless => self.leaderless(),
+            Kind::Repeated => self.repeated(),
+            Kind::Diverged => Some(diverged(harm)),
+            Kind::Loop => looping(harm),
+            Kind::ProducerFailed => self.failed_producer(harm),
+            Kind::MemberFailed => self.failed_member(harm),
+            Kind::OffsetWentBack => self.went_back(),
+            Kind::OffsetBeyondEnd => self.beyond_end(),
+            _ if harm.kind.unit() == Unit::Outages => Some(longest_part(harm)),
+            _ => Some(by_amount(harm)),
+        };
+        Vec::from_iter(impact)
+    }
+
+    fn has_acknowledged(&self) -> bool {
+        let mut records = self.ledger.producers.iter().flat_map(|producer| &producer.runs);
+        records.any(|records| records.answer == Answer::Acknowledged)
+    }
+
+    /// That writes have stopped for good, and the outages unless they say no more than that.
+    fn of_writes(&self) -> Vec<Impact> {
+        let producers = self.ledger.producers.iter();
+        let stops: Vec<Outages> = producers.map(|producer| producer.outages.stops()).collect();
+        let is_only_the_last = |impact: &Impact| match &impact.figure {
+            Figure::Outages { intervals, partitions: 0 } => {
+                matches!(intervals[..], [(_, until)] if until == self.run.now())
+            }
+            _ => false,
+        };
+        let outages = worst_outages(Kind::Writes, stops.iter()).filter(|it| !is_only_the_last(it));
+        self.stopped_writes().into_iter().chain(outages).collect()
+    }
+
+    fn stopped_writes(&self) -> Option<Impact> {
+        let sending = (0..).zip(&self.ledger.producers).filter(|(_, it)| !it.runs.is_empty());
+        let stopped = sending.clone().filter_map(|(index, producer)| {
+            let (since, until) = *producer.outages.stops().whole.last()?;
+            (until == self.run.now()).then_some((since, index))
+        });
+        let stopped: Vec<(Time, u16)> = stopped.collect();
+        let (since, of) = *stopped.iter().max_by_key(|(since, index)| (*since, Reverse(*index)))?;
+        let is_some = stopped.len() < sending.count();
+        let producers = stopped.iter().filter(|_| is_some).map(|(_, index)| *index).collect();
+        let figure = match self.has_acknowledged() {
+            true => Figure::StoppedSince { since, producers },
+            false => Figure::NoWrites,
+        };
+        Some(Impact { kind: Kind::Writes, of, others: stopped.len() - 1, partition: None, figure })
+    }
+
+    /// A group that never read has that as its harm.
+    fn idle(&self) -> Option<Impact> {
+        let none = Outages::default();
+        let groups = self.ledger.groups.iter().zip(self.groups);
+        let outages = groups.map(|(group, health)| match health.never_read {
+            Some(_) => &none,
+            None => &group.outages,
+        });
+        worst_outages(Kind::Idle, outages)
+    }
+
+    fn leaderless(&self) -> Option<Impact> {
+        let lasting = self.ledger.partitions.iter().filter(|partition| {
+            partition.time_without_working_leader() > DELAY
+                && !self.run.history().is_internal(partition.partition)
+        });
+        // If producers noticed all of it, their outages have said it.
+        lasting.clone().find(|partition| {
+            partition.time_without_working_leader() > total(&partition.writes_stopped) + DELAY
+        })?;
+        let worst = lasting.clone().rev().max_by_key(|it| it.time_without_working_leader())?;
+        let intervals = worst.no_working_leader.clone();
+        Some(Impact {
+            kind: Kind::Leaderless,
+            of: 0,
+            others: lasting.count() - 1,
+            partition: Some(worst.partition),
+            figure: Figure::Outages { intervals, partitions: 1 },
+        })
+    }
+
+    /// Repeats are no harm if the group's output has each input once.
+    fn repeated(&self) -> Option<Impact> {
+        let each = self.ledger.groups.iter().map(|group| {
+            let sums = group.sums();
+            let is_harm = sums.repeated > 0 && (sums.written == 0 || sums.written_again > 0);
+            is_harm.then_some((sums.repeated, None, Figure::Amount(sums.repeated)))
+        });
+        worst_owner(Kind::Repeated, each)
+    }
+
+    fn failed_producer(&self, harm: &Harm) -> Option<Impact> {
+        let impact = by_amount(harm);
+        let node = self.run.producer_node(impact.of.into());
+        let error = self.run.trace().facts.iter().find_map(|(_, fact)| match fact.event {
+            TraceEvent::Node(Event::TransactionFailed { error, is_fatal: true }) => {
+                (fact.node == node).then_some(error)
+            }
+            _ => None,
+        })?;
+        Some(Impact { figure: Figure::Error { client: impact.of, error }, ..impact })
+    }
+
+    fn failed_member(&self, harm: &Harm) -> Option<Impact> {
+        let impact = by_amount(harm);
+        let first = self.groups[usize::from(impact.of)].failures.first()?;
+        let figure = Figure::Error { client: first.consumer, error: first.error };
+        Some(Impact { figure, ..impact })
+    }
+
+    fn went_back(&self) -> Option<Impact> {
+        let each = self.groups.iter().map(|group| {
+            let rewinds = group.rewinds.iter().map(|it| fall(it.partition, it.from, it.to));
+            rewinds.rev().max_by_key(|(distance, ..)| *distance)
+        });
+        worst_owner(Kind::OffsetWentBack, each)
+    }
+
+    fn beyond_end(&self) -> Option<Impact> {
+        let each = self.groups.iter().map(|group| {
+            let gaps = group.beyond.iter().map(|(id, high, low)| fall(*id, *high, Some(*low)));
+            gaps.rev().max_by_key(|(distance, ..)| *distance)
+        });
+        worst_owner(Kind::OffsetBeyondEnd, each)
+    }
+}
+
+/// One owner's harm: how much it weighs, its partition and its figure.
+type Share = (u64, Option<PartitionId>, Figure);
+
+fn fall(partition: PartitionId, high: Offset, low: Option<Offset>) -> Share {
+    (high.abs_diff(low.unwrap_or(0)), Some(partition), Figure::Offsets { high, low })
+}
+
+/// Of the first owner with the greatest share. `shares` has an item for each index.
+fn worst_owner(kind: Kind, shares: impl Iterator<Item = Option<Share>>) -> Option<Impact> {
+    let shares: Vec<(u16, Share)> =
+        (0..).zip(shares).filter_map(|(of, share)| Some((of, share?))).collect();
+    let others = shares.len().checked_sub(1)?;
+    let (of, (_, partition, figure)) = shares.into_iter().rev().max_by_key(|(_, it)| it.0)?;
+    Some(Impact { kind, of, others, partition, figure })
+}
+
+/// In the partition that was out for longest, or in all of them if that is about the same.
+fn worst_outages<'a>(kind: Kind, clients: impl Iterator<Item = &'a Outages>) -> Option<Impact> {
+    let share = |outages: &Outages| {
+        let (id, in_worst) = outages.worst()?;
+        let figure = match outages.exceed_whole(in_worst) {
+            true => Figure::Outages {
+                intervals: in_worst.to_vec(),
+                partitions: outages.partitions.len(),
+            },
+            false => Figure::Outages { intervals: outages.whole.clone(), partitions: 0 },
+        };
+        Some((outages.time().0, Some(id), figure))
+    };
+    worst_owner(kind, clients.map(share))
+}
+
+fn by_amount(harm: &Harm) -> Impact {
+    let sums = harm.by_owner().map(|parts| (parts[0].of, parts.iter().map(|it| it.amount).sum()));
+    let (of, amount) = sums.rev().max_by_key(|(_, amount)| *amount).unwrap_or_default();
+    let others = harm.by_owner().count() - 1;
+    let mut impact =
+        Impact { kind: harm.kind, of, others, partition: None, figure: Figure::Amount(amount) };
+    if impact.is_of_all() {
+        impact.figure = Figure::Amount(harm.amount());
+    }
+    impact
+}
+
+fn largest_part(harm: &Harm) -> &Part {
+    harm.parts.iter().rev().max_by_key(|part| part.amount).expect("a harm has parts")
+}
+
+fn longest_part(harm: &Harm) -> Impact {
+    let Part { of, partition, when, .. } = *largest_part(harm);
+    let figure = Figure::Outages { intervals: vec![when], partitions: 0 };
+    Impact { of, partition, figure, ..by_amount(harm) }
+}
+
+fn looping(harm: &Harm) -> Option<Impact> {
+    let Part { of, partition, offsets, amount, .. } = *largest_part(harm);
+    let figure = Figure::Loop { offset: offsets?.0, times: amount };
+    Some(Impact { of, partition, figure, ..by_amount(harm) })
+}
+
+fn diverged(harm: &Harm) -> Impact {
+    let partitions = harm.parts.chunk_by(|one, next| one.partition == next.partition).count();
+    Impact { others: partitions - 1, partition: harm.parts[0].partition, ..by_amount(harm) }
+}
+
+impl Figure {
+    /// How long somebody waited, if that is what it says.
+    pub fn length(&self, kind: Kind) -> Option<Micros> {
+        match self {
+            Figure::Outages { intervals, .. } => Some(total(intervals)),
+            Figure::Amount(longest) if kind.unit() == Unit::Latency => Some(Micros(*longest)),
+            _ => None,
+        }
+    }
+}
