@@ -135,6 +135,13 @@ impl Assessment {
         repeats.filter(|_| self.first().says_nothing_of_data())
     }
 
+    /// Whether line one adds to a wait that every output was written exactly once.
+    pub(crate) fn has_exactly_once_in_line_one(&self) -> bool {
+        self.first_kind().is_some_and(Kind::is_wait)
+            && self.conclusions.iter().any(|it| matches!(it, Conclusion::ExactlyOnce { .. }))
+            && !self.harms.iter().any(|harm| harm.kind.is_of_output())
+    }
+
     /// Internal: whether the data are safe, and no client had more than an outage of writes.
     #[doc(hidden)]
     pub fn is_at_most_an_outage(&self) -> bool {

@@ -600,7 +600,7 @@ export interface Explanation {
   kind: ExplanationKind;
   /** What happened. */
   text: string;
-  /** The main reason, in one sentence. */
+  /** The main reason. For a harm it is the one that the story gives. */
   reason: string;
   /** All reasons, the nearest first: `kind`, `text`, `time_us` and `fact`. */
   reasons: Reason[];
@@ -1501,7 +1501,7 @@ export interface Story {
   reason: string;
   /** The name of that setting, or `null`. */
   setting: string | null;
-  /** At most six, in order of time. */
+  /** In order of time: at most six, unless each is a tenth of the harm. */
   steps: StoryStep[];
   /** Each further harm with its reason, the worst first. */
   further: string[];

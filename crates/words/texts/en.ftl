@@ -7281,9 +7281,9 @@ reason-below-minimum =
     }
 # $partition, $count, $minimum
 reason-no-spare = { $partition } has { $count } replicas, and needs all of them for { $minimum }.
-# $stopped, $missing, $minimum
-reason-hurried = { $stopped } was stopped before { $missing } was back in the ISR, which left fewer replicas than { $minimum }.
-reason-hurried-roll = Each broker was restarted before the last was back in the ISR, which left fewer replicas than { $minimum }.
+# $stopped, $missing, $left
+reason-hurried = { $stopped } was stopped before { $missing } was back in the ISR, which left { $left }.
+reason-hurried-roll = Each broker was restarted before the last was back in the ISR, which left { $left }.
 # $count, $minimum
 reason-too-few =
     { $count ->
@@ -7366,8 +7366,8 @@ reason-recent-follower = { $brokers } had left the ISR, but still held the high 
 # $partition, $count
 reason-all-down = All { $count } replicas of { $partition } were down.
 reason-both-down = Both replicas of { $partition } were down.
-# $stopped, $minimum
-reason-hurried-move = { $stopped } was stopped before the reassignment had finished, which left fewer replicas than { $minimum }.
+# $stopped, $left
+reason-hurried-move = { $stopped } was stopped before the reassignment had finished, which left { $left }.
 reason-static-member = A static member keeps its partitions while it is away, so nobody read them.
 reason-member-kept = { $member } kept its partitions.
 # $who, $timer
@@ -7391,6 +7391,16 @@ reason-again =
         [one] The same happened once more.
        *[other] The same happened { $count } more times.
     }
+reason-and-exactly-once = { $problem }. No acknowledged record was lost, and each output was written exactly once.
+reason-and-no-repeats = { $problem }. No acknowledged record was lost, and none was processed twice.
+reason-and-committed = { $problem }. No acknowledged record was lost, and every committed transaction is intact.
+reason-one-by-default = { $partition } has only one replica, which is Kafka's default.
+reason-left-too-few = fewer replicas than { $minimum }
+reason-left-none = no replica that could lead
+reason-new-watermark = the high watermark of { $leader }, the new leader,
+reason-longest-log = Here the replica with the longest log is elected, which no Kafka does.
+reason-same-offsets = New records took offsets that the reader had already passed.
+reason-crashed-before-commit = It crashed before its next commit.
 
 ## The steps of a story: clauses without their time and full stop
 
@@ -7549,6 +7559,9 @@ step-in-rounds = { $event }, on { $count } occasions
 step-processing = { $clients } was busy with one poll
 step-too-large = the records of { $clients } were too large
 step-cut-off = a cut link held up { $clients }
+step-the-roll = the rolling restart
+step-the-reassignment = the reassignment
+step-next-check = { $clients } waited for the leader to check its high watermark again
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -7660,6 +7673,7 @@ remedy-wait-itself = The wait itself is normal.
 remedy-after-move = stop the old brokers only after the reassignment has finished
 remedy-restore-zookeeper = restore the connection to ZooKeeper
 remedy-for-divergence = Against the divergence, { $advice }.
+remedy-cure-link = find out why the link fails, and repair it
 
 ## The last state of a run, and what to do about it
 
@@ -7769,3 +7783,4 @@ absorbed-majority = { $fault }, but the other controllers had a majority.
 absorbed-no-change = { $fault }, but no leader and no ISR changed.
 absorbed-nobody-waited = { $fault }, but that held nobody up.
 absorbed-too-short = { $fault }, but that was over before any session expired.
+absorbed-no-transaction = { $fault }, but left no transaction open.

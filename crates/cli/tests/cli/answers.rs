@@ -2,6 +2,7 @@
 
 mod advice;
 mod causes;
+mod diagnosis;
 mod harms;
 mod limits;
 mod mechanisms;

@@ -3,7 +3,7 @@
 use highwater_protocol::{Acks, Micros, order};
 use highwater_sim::Run;
 use highwater_sim::ledger::harms::{Harms, Kind, Owner};
-use highwater_sim::ledger::{DELAY, Ledger};
+use highwater_sim::ledger::{DELAY, Ledger, TransactionFate};
 
 use crate::why::each_once;
 
@@ -17,6 +17,30 @@ pub(crate) struct Scope {
     pub spared: Vec<(Owner, String)>,
     /// Whether a leader or an ISR changed.
     pub has_changes: bool,
+    pub held: Option<Held>,
+}
+
+/// What a reader of this harm fears next, and the run has disproved.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Held {
+    /// Commits were stuck, but no group processed a record twice.
+    NoRepeats,
+    /// Readers waited, but each transaction was committed and is visible.
+    Transactions,
+}
+
+impl Held {
+    fn of(ledger: &Ledger, harms: &Harms, worst: Kind) -> Option<Held> {
+        let records = ledger.producers.iter().flat_map(|producer| &producer.runs);
+        let mut fates = records.filter_map(|records| records.transaction).peekable();
+        match worst {
+            Kind::CommitsStuck if harms.get(Kind::Repeated).is_none() => Some(Held::NoRepeats),
+            Kind::Reads | Kind::Idle if fates.peek().is_some() => {
+                fates.all(|fate| fate == TransactionFate::Committed).then_some(Held::Transactions)
+            }
+            _ => None,
+        }
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,7 +73,8 @@ impl Scope {
         let mut partitions = history.partitions.iter();
         let has_changes =
             partitions.any(|it| it.changes.len() > 1 && !history.is_internal(it.partition));
-        let mut scope = Scope { has_changes, ..Scope::default() };
+        let held = worst.and_then(|kind| Held::of(ledger, harms, kind));
+        let mut scope = Scope { has_changes, held, ..Scope::default() };
         let parts = |kinds: &[Kind], of: usize| {
             let own = harms.iter().filter(|harm| kinds.contains(&harm.kind));
             let parts = own.flat_map(|harm| &harm.parts);

@@ -166,11 +166,15 @@ impl Change {
     #[expect(clippy::too_many_lines, reason = "a flat match over all changes")]
     pub fn apply(&self, text: &str) -> String {
         let (mut key, value) = self.setting();
-        // Libraries take Kafka's names too, but librdkafka has another meaning for this one.
-        if key == "request.timeout.ms"
+        // Libraries take Kafka's names too, but not beside their own. And librdkafka has another
+        // meaning for `request.timeout.ms`.
+        if text.contains("client")
             && let Some(plan) = compile(text).plan
         {
-            key = self.key(&plan.schedule, key);
+            let in_library = self.key(&plan.schedule, key);
+            if key == "request.timeout.ms" || text.contains(in_library) {
+                key = in_library;
+            }
         }
         match self {
             Change::Acks { producer, .. }

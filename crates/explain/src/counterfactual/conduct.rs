@@ -87,7 +87,7 @@ impl Rewrite {
             Conduct::RepairDisk(node) => t.repair_disk(&node[lang as usize]),
             Conduct::RepairBroker(node) => t.repair_broker(&node[lang as usize]),
             Conduct::MakeRoom(node) => t.make_room(&node[lang as usize]),
-            Conduct::RepairLink => t.repair_link.to_owned(),
+            Conduct::RepairLink => t.cure_link.to_owned(),
             Conduct::RestoreZooKeeper => t.restore_zookeeper.to_owned(),
             Conduct::AfterMove => t.after_move.to_owned(),
             Conduct::FasterLink => t.faster_link.to_owned(),

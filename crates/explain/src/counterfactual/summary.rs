@@ -154,7 +154,14 @@ impl Advisor {
         let mut listed = self.recommended();
         let piece = |(advice, trial): (&Advice, &Trial)| writer.piece(self.advice(), advice, trial);
         let (opening, has_edit) = self.opening_line(&listed, writer.lang);
-        let edit = has_edit.then(|| listed.remove(0));
+        // An edit that was found against another harm leads with what it does for the first.
+        let for_first = |(advice, trial)| match self.advice().first() {
+            Some(first) if !self.is_of_first(advice) && Trial::has_effect(trial, first) => {
+                (first, trial)
+            }
+            _ => (advice, trial),
+        };
+        let edit = has_edit.then(|| listed.remove(0)).map(for_first);
         let is_second = |(advice, trial): &(&Advice, &Trial)| {
             Some(advice.harm.kind) == self.second && self.may_lead(trial)
         };

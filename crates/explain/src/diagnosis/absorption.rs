@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use highwater_protocol::transaction::Ending;
 use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_sim::PartitionHistory;
 use highwater_sim::ledger::{DELAY, Interval};
@@ -45,6 +46,8 @@ pub enum Absorber {
     NoChange,
     /// It hit a client, and nobody waited for that.
     NobodyWaited,
+    /// A transactional producer failed between two transactions.
+    NoOpenTransaction,
     /// A client was stopped on purpose.
     Planned,
 }
@@ -60,8 +63,11 @@ impl<'a> Why<'a> {
         let mut all: Vec<Absorption> = Vec::new();
         for next in self.faults().in_order().into_iter().map(|fault| self.absorption(fault)) {
             let is_alike = |known: &&mut Absorption| {
-                discriminant(&known.faults[0].kind) == discriminant(&next.faults[0].kind)
-                    && discriminant(&known.by) == discriminant(&next.by)
+                let is_same_fault =
+                    discriminant(&known.faults[0].kind) == discriminant(&next.faults[0].kind);
+                discriminant(&known.by) == discriminant(&next.by)
+                    && (is_same_fault
+                        || matches!(next.by, Absorber::Follower | Absorber::NoReplica))
             };
             let Some(known) = all.iter_mut().find(is_alike) else {
                 all.push(next);
@@ -106,6 +112,8 @@ impl<'a> Why<'a> {
             Some(node) if run.producer_index(node).or(run.consumer_index(node)).is_some() => {
                 if fault.kind.is_planned() {
                     Absorber::Planned
+                } else if self.has_only_ended_transactions(node) {
+                    Absorber::NoOpenTransaction
                 } else {
                     Absorber::NobodyWaited
                 }
@@ -117,7 +125,11 @@ impl<'a> Why<'a> {
                 .filter(|by| *by != Absorber::NoChange)
                 .unwrap_or(Absorber::Handover),
             Some(_) if is_down && states.clone().all(|(_, state)| state.leader != broker) => {
-                Absorber::Follower
+                // It may have been a coordinator.
+                let partitions = run.history().partitions.iter();
+                let all = partitions.flat_map(|partition| self.changes(partition.partition));
+                let all = Vec::from_iter(all.filter(|it| (when.0..=when.1).contains(&it.time)));
+                self.of_leader(fault, &all).unwrap_or(Absorber::Follower)
             }
             Some(_) if is_down => self.of_leader(fault, &changes).unwrap_or(Absorber::NoChange),
             Some(node) if fault.kind.takes_records() && self.is_in_all_isrs(node) => {
@@ -185,6 +197,15 @@ impl<'a> Why<'a> {
         };
         let session = crate::headline::failover(schedule) - crate::headline::FAILOVER_REST;
         is_silence && fault.until.is_some_and(|until| until.since(fault.time) < session)
+    }
+
+    fn has_only_ended_transactions(&self, client: NodeId) -> bool {
+        let Some(index) = self.run().producer_index(client) else { return false };
+        let transactions = &self.run().history().producers[index].transactions;
+        !transactions.is_empty()
+            && transactions
+                .iter()
+                .all(|it| matches!(it.ended, Some((_, Ending::Committed | Ending::Aborted))))
     }
 
     fn is_in_all_isrs(&self, broker: NodeId) -> bool {

@@ -144,7 +144,10 @@ fn commits(writer: &StoryWriter, cause: &RootCause) -> Words {
     {
         return Some(vec![writer.reasons().stuck_then(&writer.fault(crash))]);
     }
-    let crashed = crash.map(|_| writer.reasons().crashed_between.to_owned());
+    let crashed = crash.map(|_| match cause.kind {
+        Some(Kind::Repeated) => writer.reasons().crashed_before_commit.to_owned(),
+        _ => writer.reasons().crashed_between.to_owned(),
+    });
     Some([writer.sentences.reason(cause.reason.as_ref()?)].into_iter().chain(crashed).collect())
 }
 

@@ -99,7 +99,11 @@ fn unclean(writer: &StoryWriter, cause: &RootCause) -> Words {
     let is_bare =
         |own: &Reason| matches!(own.because, Because::Group(InGroup::CommitWithoutEpoch { .. }));
     let bare = evidence.reasons.iter().any(is_bare).then(|| t.no_epoch.to_owned());
-    Some([first].into_iter().chain(bare.or(longer)).collect())
+    let was_reset =
+        evidence.reasons.iter().any(|it| Rule::of_reason(&it.because) == Some(Rule::Reset));
+    let passed =
+        (cause.kind == Some(Kind::Missed) && !was_reset).then(|| t.same_offsets.to_owned());
+    Some([first].into_iter().chain(bare.or(passed).or(longer)).collect())
 }
 
 pub(super) const KNOWN_BUG: Entry = Entry {
@@ -181,7 +185,13 @@ pub(super) fn lost_copies(writer: &StoryWriter, cause: &RootCause) -> Words {
         .stages
         .iter()
         .filter(|own| own.kind == stage.kind && won.is_none_or(|won| own.when.0 <= won.when.0));
-    let nodes = order::distinct(same.map(|own| own.node));
+    let mut nodes = order::distinct(same.map(|own| own.node));
+    // A replica that kept some of the records lost those only to the new leader.
+    if won.is_some_and(|won| nodes.contains(&won.node)) {
+        let truncated = evidence.stages.iter().filter(|own| own.kind == StageKind::Truncated);
+        let kept_some = Vec::from_iter(truncated.map(|own| own.node));
+        nodes.retain(|node| won.is_some_and(|won| won.node == *node) || !kept_some.contains(node));
+    }
     let who = &writer.names().nodes(&nodes);
     let many = &count(nodes.len());
     let first = match stage.kind {

@@ -1,14 +1,16 @@
 //! Writes that stopped, failed or were slow, and the rules by which a partition holds clients up.
 
+use highwater_protocol::message::Assignment;
 use highwater_protocol::{Micros, order};
 use highwater_sim::ledger::harms::{Figure, Kind};
 use highwater_sim::ledger::total;
+
 use highwater_sim::waits::{Wait, WaitKind, Waiter};
 use highwater_words::{Lang, VerdictTexts, count, texts};
 
 use super::{Entry, OutageWords, Words, sentences};
 use crate::assessment::StatedHarm;
-use crate::diagnosis::{Role, RootCause, WaitCause};
+use crate::diagnosis::{ClientPhase, Role, RootCause, WaitCause};
 use crate::message::figures::{rough_duration, short_instant};
 use crate::message::story::StoryWriter;
 use crate::why::{FaultKind, StageKind};
@@ -132,6 +134,9 @@ fn no_spare(writer: &StoryWriter, cause: &RootCause, wait: &WaitCause) -> Words 
             Waiter::Producer(_) => "transaction.state.log.replication.factor",
             _ => "offsets.topic.replication.factor",
         }),
+        WaitKind::EligibleReplica if replicas == 1 && has_default_replicas(writer, phase) => {
+            t.one_by_default(partition)
+        }
         WaitKind::EligibleReplica if replicas == 1 => t.one_replica(partition),
         // A reassignment can add replicas while an obstacle lasts.
         WaitKind::MinIsr if replicas as u64 == blocking.number => {
@@ -145,6 +150,14 @@ fn no_spare(writer: &StoryWriter, cause: &RootCause, wait: &WaitCause) -> Words 
     sentences([writer.fault_of(wait), Some(rule), writer.lasted(wait)])
 }
 
+fn has_default_replicas(writer: &StoryWriter, phase: &ClientPhase) -> bool {
+    let run = writer.run();
+    let topic = run.history().partition(phase.partition()).map(|partition| partition.topic.0);
+    let spec = topic.and_then(|topic| run.schedule().topics.get(usize::from(topic)));
+    !run.history().is_internal(phase.partition())
+        && spec.is_some_and(|it| it.assignment == Assignment::Automatic { replication_factor: 1 })
+}
+
 pub(super) const HURRIED: Entry = Entry {
     of_wait: hurried,
     remedies: |edits, cause| vec![edits.wait_for_isr(cause), edits.lower_minimum(cause)],
@@ -154,14 +167,17 @@ pub(super) const HURRIED: Entry = Entry {
 fn hurried(writer: &StoryWriter, cause: &RootCause, wait: &WaitCause) -> Words {
     let t = writer.reasons();
     let (stop, missing) = wait.obstacle.hurried?;
-    let minimum = &writer.minimum_in(&wait.phase);
+    let left = &match wait.phase.wait.as_ref()?.kind {
+        WaitKind::EligibleReplica => t.left_none.to_owned(),
+        _ => t.left_too_few(&writer.minimum_in(&wait.phase)),
+    };
     if matches!(stop.kind, FaultKind::Restarted(_)) && writer.diagnosis().like(cause).count() > 1 {
-        return Some(vec![t.hurried_roll(minimum)]);
+        return Some(vec![t.hurried_roll(left)]);
     }
     let stopped = &writer.names().node(stop.kind.node()?);
     let rule = match wait.obstacle.is_during_move {
-        true => t.hurried_move(stopped, minimum),
-        false => t.hurried(stopped, &writer.names().node(missing), minimum),
+        true => t.hurried_move(stopped, left),
+        false => t.hurried(stopped, &writer.names().node(missing), left),
     };
     sentences([Some(rule), writer.lasted(wait)])
 }
@@ -169,8 +185,12 @@ fn hurried(writer: &StoryWriter, cause: &RootCause, wait: &WaitCause) -> Words {
 pub(super) const TOO_FEW: Entry = Entry {
     of_wait: too_few,
     remedies: |edits, cause| {
-        let first =
-            vec![edits.eligible_replicas(cause), edits.one_at_a_time(cause), edits.spread(cause)];
+        let first = vec![
+            edits.eligible_replicas(cause),
+            edits.one_at_a_time(cause),
+            edits.spread(cause),
+            edits.another_rack(cause),
+        ];
         let last = vec![
             edits.repair(cause),
             edits.three_replicas(cause),
@@ -309,7 +329,11 @@ fn follower(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
     let blocking = phase.wait.as_ref()?;
     let is_read = matches!(phase.outage.waiter, Waiter::Consumer(_) | Waiter::Group(_))
         && phase.partition() == phase.outage.partition;
-    let waiter = if is_read { t.watermark } else { "acks=all" };
+    let waiter = &match writer.new_leader_in(phase) {
+        Some(leader) if is_read => t.new_watermark(&writer.names().node(leader)),
+        None if is_read => t.watermark.to_owned(),
+        _ => "acks=all".to_owned(),
+    };
     let who = &writer.names().nodes(&blocking.peers);
     let lag = wait.timer().filter(|timer| timer.kind == WaitKind::Followers);
     let rule = match (blocking.kind, lag) {

@@ -6,7 +6,7 @@ use highwater_words::{Lang, count, texts};
 
 use super::figures::rough_duration;
 use super::{capital, headline, join};
-use crate::assessment::scope::Scope;
+use crate::assessment::scope::{Held, Scope};
 use crate::assessment::{Assessment, Conclusion};
 
 /// More clients or topics are only counted.
@@ -43,7 +43,7 @@ impl Assessment {
                         t.reason.but_outputs(harm, &count(repeats.amount()))
                     }
                     Some(repeats) => t.reason.but_copies(harm, &count(repeats.amount())),
-                    None => t.verdict.head_but(harm),
+                    None => self.with_what_held(harm, lang),
                 })
             }
             _ => headline::first_sentence(first, lang),
@@ -53,6 +53,16 @@ impl Assessment {
             None => self.last_state.line(None, lang).filter(|_| self.leads_with_last_state()),
         };
         news.map_or(sentence.clone(), |news| join(&news, &sentence))
+    }
+
+    fn with_what_held(&self, harm: &str, lang: Lang) -> String {
+        let t = texts(lang);
+        match self.scope.held {
+            _ if self.has_exactly_once_in_line_one() => t.reason.and_exactly_once(harm),
+            Some(Held::NoRepeats) => t.reason.and_no_repeats(harm),
+            Some(Held::Transactions) => t.reason.and_committed(harm),
+            None => t.verdict.head_but(harm),
+        }
     }
 
     fn with_spared(&self, clause: String, lang: Lang) -> String {

@@ -21,7 +21,7 @@ use super::waits::paragraph;
 use super::{Names, Sentences, headline, join};
 use crate::assessment::Conclusion;
 use crate::causes::Kind;
-use crate::diagnosis::{Diagnosis, Obstacle, RootCause, Rule};
+use crate::diagnosis::{Diagnosis, Obstacle, RootCause, Rule, TransitionKind};
 use crate::why::Why;
 
 /// Of more further harms than this, only the worst gets its reason.
@@ -153,10 +153,15 @@ impl<'a> StoryWriter<'a> {
 
     pub fn line_two(&self) -> String {
         let t = self.reasons();
-        let sentences: Vec<String> = match self.diagnosis.first_kind() {
+        let mut sentences: Vec<String> = match self.diagnosis.first_kind() {
             Some(_) => self.of_line_one().into_iter().map(|(_, text)| text).collect(),
             None => self.reasons_without_harm().into_iter().take(ABSORBED_MAX).collect(),
         };
+        let has_election =
+            self.diagnosis.transitions.iter().any(|it| it.kind == TransitionKind::Elected);
+        if has_election && self.why.features().elects_most_up_to_date {
+            sentences.push(t.longest_log.to_owned());
+        }
         let has_commands = self.diagnosis.script.iter().any(|event| event.is_command);
         match self.diagnosis.first_kind() {
             _ if !sentences.is_empty() => paragraph(sentences),
@@ -208,9 +213,16 @@ impl<'a> StoryWriter<'a> {
                     self.diagnosis.causes(Some(kind)).iter().find(|it| it.rule == Rule::GaveUp)?;
                 Some((cause, self.reason_of(cause)?)).filter(is_new)
             };
+            // An election that an earlier line has explains a skip only with the reader's part.
+            let readers_part = || {
+                let is_skip = matches!(kind, Kind::Skipped | Kind::Missed);
+                let (cause, text) = self.explained(kind).filter(|_| is_skip)?;
+                let rest = paragraph(sentences_of(&text).skip(1).map(str::to_owned));
+                (cause.rule == Rule::UncleanElection && !rest.is_empty()).then_some((cause, rest))
+            };
             let is_same_kind = Some(kind) == assessment.first_kind();
             let explained = self.explained(kind).filter(is_new).filter(says_more).or_else(limit);
-            let explained = explained.filter(|_| !is_same_kind);
+            let explained = explained.or_else(readers_part).filter(|_| !is_same_kind);
             let is_in_line_one = Some(kind) == assessment.second_kind();
             let harm = match (is_in_line_one, &explained) {
                 (false, _) => Conclusion::Harm(stated.clone()).sentence(lang),

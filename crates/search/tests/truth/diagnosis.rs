@@ -6,6 +6,7 @@ use highwater_explain::headline::Tone;
 use highwater_explain::message::Sentences;
 use highwater_explain::message::figures::count;
 use highwater_explain::message::story::Story;
+use highwater_explain::why::Subject;
 use highwater_protocol::Time;
 use highwater_scenario::{Lang, presets};
 use highwater_sim::Action;
@@ -151,7 +152,12 @@ fn each_harm_of_each_example_has_one_reason() {
         let sentences = Sentences::new(&case.run, Lang::En);
         for (_, harm) in verdict.assessment.harms().stated() {
             let Some(in_story) = verdict.writer().reason_for(harm.kind) else { continue };
-            let subjects = why.subjects().iter().filter(|it| it.harms().contains(&harm.kind));
+            // A subject that counts for two harms has the reason of the worse one.
+            let worst = |subject: &Subject| {
+                let mut kinds = verdict.assessment.harms().iter().map(|harm| harm.kind);
+                kinds.find(|kind| subject.harms().contains(kind))
+            };
+            let subjects = why.subjects().iter().filter(|it| worst(it) == Some(harm.kind));
             let reasons =
                 Vec::from_iter(subjects.map(|it| sentences.main_reason(why, &why.tell(it))));
             let is_same = reasons.is_empty() || reasons.iter().any(|it| in_story.contains(it));

@@ -4,12 +4,12 @@ use super::{Answer, ask, on_three};
 use crate::tool::highwater;
 use highwater_testing::examples::earlier;
 
-fn example(command: &str, name: &str) -> Answer {
+pub(super) fn example(command: &str, name: &str) -> Answer {
     Answer(highwater(&format!("{command} preset:{name}"), "").stdout)
 }
 
 impl Answer {
-    fn line(&self, number: usize) -> Answer {
+    pub(super) fn line(&self, number: usize) -> Answer {
         Answer(self.0.lines().nth(number - 1).unwrap_or_default().to_owned())
     }
 

@@ -145,6 +145,17 @@ impl Remedies<'_> {
         Vec::from_iter(both.and_then(|(topic, zone)| racks::more(self.schedule(), topic, &zone)))
     }
 
+    /// If the brokers behind a wait failed with their rack.
+    pub(crate) fn another_rack(&self, cause: &RootCause) -> Edit {
+        let faults = cause.wait.iter().flat_map(|wait| &wait.phase.faults);
+        let has_rack = |node: &NodeId| {
+            self.schedule().broker(*node).is_some_and(|spec| spec.config.broker_rack.is_some())
+        };
+        let zone = order::distinct(faults.filter_map(|fault| fault.kind.node()).filter(has_rack));
+        let topic = self.topic(cause);
+        Vec::from_iter(topic.and_then(|topic| racks::more(self.schedule(), topic, &zone)))
+    }
+
     pub(crate) fn flush(&self, cause: &RootCause) -> Edit {
         let topic = self.topic(cause).filter(|_| !self.without_power(cause).is_empty());
         Vec::from_iter(topic.map(|topic| Change::FlushEveryRecord { topic: topic.name.clone() }))

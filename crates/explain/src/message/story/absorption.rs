@@ -6,13 +6,13 @@ use highwater_words::count;
 use super::StoryWriter;
 use crate::diagnosis::{Absorber, Absorption, Rule};
 use crate::message::figures::{rough_duration, rough_instant};
-use crate::why::{Fault, FaultKind};
+use crate::why::{Fault, FaultKind, each_once};
 
 impl StoryWriter<'_> {
     /// One sentence each. A known bug goes first, and a change that was asked for last.
     pub(super) fn reasons_without_harm(&self) -> Vec<String> {
         let absorbed = self.diagnosis.absorptions.iter().map(|it| self.absorbed(it));
-        let mut all: Vec<String> = absorbed.collect();
+        let mut all = each_once(absorbed);
         if let Some(change) = &self.diagnosis.change {
             match (change.rule, self.reason_of(change)) {
                 (Rule::KnownBug, Some(reason)) => all.insert(0, reason),
@@ -51,6 +51,7 @@ impl StoryWriter<'_> {
             Absorber::TooShort => t.too_short(fault),
             Absorber::NoChange => t.no_change(fault),
             Absorber::NobodyWaited => t.nobody_waited(fault),
+            Absorber::NoOpenTransaction => t.no_transaction(fault),
             Absorber::Planned => {
                 self.closed(self.reasons().at(fault, &rough_instant(faults[0].time)))
             }

@@ -131,7 +131,8 @@ impl StoryWriter<'_> {
         let history = self.run().history();
         let all = history.partitions.iter().filter(|it| !history.is_internal(it.partition));
         let is_only = change.partitions.len() == 1
-            && all.map(|it| it.partition).eq(change.partitions.clone());
+            && all.map(|it| it.partition).eq(change.partitions.clone())
+            && self.diagnosis.transitions.iter().all(|it| it.partitions == change.partitions);
         match (change.kind, change.partitions.len()) {
             (Leaderless, _) => t.leaderless(partitions),
             (ElectedUnclean, _) => t.elected_unclean(who, partitions),

@@ -19,7 +19,8 @@ impl StoryWriter<'_> {
         };
         let t = highwater_words::cause(self.sentences.lang());
         let sentences = self.sentences;
-        let needs_none = cause.is_proved && cause.faults().is_empty() && !causes.faults.is_empty();
+        let has_faults = self.diagnosis.script.iter().any(|event| !event.faults.is_empty());
+        let needs_none = cause.is_proved && cause.faults().is_empty() && has_faults;
         let chance = causes.chance.filter(|own| own.kind == cause.kind).map(|chance| {
             let (seeds, (least, most)) = (count(chance.seeds), chance.range);
             match chance.harmed < chance.seeds {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use highwater_protocol::{Micros, NodeId, order};
 use highwater_sim::ledger::DELAY;
-use highwater_sim::ledger::harms::Kind;
+use highwater_sim::ledger::harms::{Kind, Operation, Throttled};
 use highwater_sim::waits::{WaitKind, Waiter};
 use highwater_words::count;
 
@@ -116,7 +116,14 @@ impl StoryWriter<'_> {
             Waiter::Consumer(index) => self.names().consumer(index),
             Waiter::Group(id) => t.group(self.names().group(id)),
             Waiter::Commits(id) => t.commits_of(self.names().group(id)),
-            Waiter::Partition | Waiter::Operation => t.operation.to_owned(),
+            Waiter::Partition | Waiter::Operation => match self.harms().operations[..] {
+                [Operation::Restart] => t.the_roll.to_owned(),
+                [
+                    Operation::Reassignment { .. }
+                    | Operation::Throttled(Throttled { is_added: true, .. }),
+                ] => t.the_reassignment.to_owned(),
+                _ => t.operation.to_owned(),
+            },
         };
         let who = self.clients(each_once(waiters.iter().map(name)));
         let partitions = order::distinct(of_clients().map(|outage| outage.partition));
@@ -152,6 +159,7 @@ impl StoryWriter<'_> {
             (_, Some(WaitKind::InternalTopic)) => t.no_coordinator(who),
             (_, Some(WaitKind::MinIsr)) => t.below_minimum(who, &self.minimum_in(phase)),
             (_, Some(WaitKind::NoMember)) => t.no_member(who),
+            (_, Some(WaitKind::HighWatermarkCheck)) => t.next_check(who),
             (Rule::Quorum, _)
             | (_, Some(WaitKind::NoController | WaitKind::ControllerElection))
                 if timer.is_none() =>

@@ -12,7 +12,7 @@ use crate::diagnosis::{ClientPhase, End, Role, RootCause, Rule, WaitCause};
 use crate::families::{Entry, Words};
 use crate::message::figures::rough_instant;
 use crate::message::waits::paragraph;
-use crate::why::{Fault, FaultKind};
+use crate::why::{Change, Fault, FaultKind};
 
 /// So many earlier faults are named beside the latest.
 const EARLIER_MAX: usize = 2;
@@ -245,6 +245,13 @@ impl StoryWriter<'_> {
 
     pub(crate) fn leader_in(&self, phase: &ClientPhase) -> Option<NodeId> {
         self.why.registration(phase.partition(), phase.phase.seen)?.leader
+    }
+
+    /// The leader, if it was elected after the first fault of a phase.
+    pub(crate) fn new_leader_in(&self, phase: &ClientPhase) -> Option<NodeId> {
+        let election =
+            self.why.last_change(phase.partition(), phase.phase.seen, Change::moves_leader)?;
+        election.after.leader.filter(|_| phase.faults.iter().any(|it| it.time < election.time))
     }
 
     /// `min.insync.replicas (2)`
