@@ -167,6 +167,7 @@ impl Assessment {
     /// Whether the last state is the worst news, and so opens line one.
     pub(crate) fn leads_with_last_state(&self) -> bool {
         !self.last_state.is_well()
+            && self.has_records
             && self.first().kind().is_none()
             && self.leading_notice().is_none()
             && self.unfinished.is_none()

@@ -144,6 +144,7 @@ impl OpenFaults {
         for nodes in [&mut open.down, &mut open.paused, &mut open.slow, &mut open.bad_disks] {
             *nodes = order::distinct(nodes.drain(..));
         }
+        open.slow.retain(|node| !open.down.contains(node));
         open
     }
 }

@@ -34,7 +34,7 @@ pub(super) enum Opening {
 
 impl Opening {
     pub(super) fn of(diagnosis: &Diagnosis, plan: &Plan) -> Option<Opening> {
-        let lead = diagnosis.lead().filter(|lead| lead.kind.is_some())?;
+        let lead = diagnosis.lead().filter(|lead| lead.kind.is_some() || lead.bug.is_some())?;
         match (diagnosis.normal, lead.rule, lead.bug) {
             (Some(normal), ..) => Some(Opening::Normal(normal)),
             (.., Some(bug)) if bug.is_open() => Some(Opening::NoReleaseYet),
@@ -185,7 +185,16 @@ impl Advisor {
     /// What the first line begins with, and whether the first edit belongs to that line.
     fn opening_line(&self, listed: &[(&Advice, &Trial)], lang: Lang) -> (Option<String>, bool) {
         let t = remedy(lang);
-        let Some(first) = self.advice().first() else { return (None, false) };
+        let upgrade = |bug: &Bug, release| {
+            capital(t.upgrade(release, bug.issue()) + texts(lang).why.full_stop)
+        };
+        let first = match (self.advice().first(), &self.opening) {
+            (Some(first), _) => first,
+            (None, Some(Opening::Fixed(bug, release))) => {
+                return (Some(upgrade(bug, release)), false);
+            }
+            (None, _) => return (None, false),
+        };
         let leading = listed.first().filter(|(_, trial)| self.may_lead(trial));
         let is_helped = leading
             .is_some_and(|(advice, trial)| self.is_of_first(advice) || trial.has_effect(first));
@@ -213,10 +222,7 @@ impl Advisor {
             Some(Opening::Fencing) => (t.fencing, false),
             Some(Opening::AbortByHand) => (t.abort_by_hand, false),
             Some(Opening::Fixed(..)) if is_the_fix => return (None, true),
-            Some(Opening::Fixed(bug, release)) => {
-                let upgrade = t.upgrade(release, bug.issue()) + texts(lang).why.full_stop;
-                return (Some(capital(upgrade)), false);
-            }
+            Some(Opening::Fixed(bug, release)) => return (Some(upgrade(bug, release)), false),
             Some(Opening::NoReleaseYet) => (t.no_release, is_helped),
             None if is_helped => return (None, true),
             None if listed.iter().any(|(advice, _)| self.is_of_first(advice)) => {

@@ -167,7 +167,8 @@ impl<'a> Why<'a> {
     fn of_changes(&self, fault: Fault, changes: &[Change]) -> Absorber {
         let is_its = |node: NodeId, change: &Change| {
             let other = self.faults().at(node, (change.time, change.time));
-            fault.kind.node().is_none_or(|own| own == node) && other.is_none_or(|it| it == fault)
+            fault.kind.node().is_none_or(|failed| failed == node)
+                && other.is_none_or(|it| it == fault)
         };
         let left = |change: &Change| -> Vec<NodeId> {
             let gone = change.before.isr.iter().filter(|node| !change.after.isr.contains(node));

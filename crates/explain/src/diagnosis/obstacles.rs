@@ -9,7 +9,7 @@ use highwater_sim::waits::{Ending, Outage, Phase, Wait, WaitKind, Waiter};
 
 use super::Rule;
 use crate::causes::longest_outages;
-use crate::why::{Because, Fault, Reason, Why, both, each_once};
+use crate::why::{Because, Fault, FaultKind, Reason, Why, both, each_once};
 
 /// A start, a last fetch or a retry that takes no longer belongs to the obstacle before it.
 pub(super) const SEQUEL: Micros = Micros::from_millis(2_500);
@@ -325,10 +325,12 @@ impl Why<'_> {
         let needed = if is_leaderless { 1 } else { wait.number };
         if state.replicas.len() as u64 <= needed {
             obstacle.rule = Rule::NoSpare;
-        } else if wait.kind == WaitKind::MinIsr
-            || is_leaderless && !obstacle.has_wait(WaitKind::OutOfSync)
-        {
-            obstacle.hurried = self.hurried_stop(id, seen);
+        } else if wait.kind == WaitKind::MinIsr || is_leaderless {
+            // A replica that runs but is out of sync has its own remedies, unless a roll left it so.
+            let has_stale_replica = is_leaderless && obstacle.has_wait(WaitKind::OutOfSync);
+            obstacle.hurried = self.hurried_stop(id, seen).filter(|(stop, _)| {
+                !has_stale_replica || matches!(stop.kind, FaultKind::Restarted(_))
+            });
             let at_stop = obstacle.hurried.and_then(|(stop, _)| self.registration(id, stop.time));
             obstacle.is_during_move = at_stop.is_some_and(|state| state.is_reassigning());
             obstacle.rule = if obstacle.hurried.is_some() { Rule::Hurried } else { Rule::TooFew };

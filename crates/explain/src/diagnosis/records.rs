@@ -82,7 +82,7 @@ impl Evidence {
             ) => self.elected() == Some(*replica),
             // It is not to blame for records that no replica had by then.
             (Rule::UncleanElection, _) => lacked.is_none_or(|won| {
-                self.stages.iter().any(|own| own.is_removal() && own.when.0 >= won.when.0)
+                self.stages.iter().any(|stage| stage.is_removal() && stage.when.0 >= won.when.0)
             }),
             // A disk that was lost after the election took only a spare copy.
             (Rule::LostCopies, _) => lacked.is_none_or(|won| {
@@ -117,10 +117,10 @@ impl<'a> Why<'a> {
         let each: Vec<Vec<RootCause>> =
             all.iter().map(|it| self.matching_rules(Some(harm.kind), it)).collect();
         let amount = |rule: Rule| -> u64 {
-            let firsts = each.iter().filter_map(|own| own.first());
+            let firsts = each.iter().filter_map(|causes| causes.first());
             firsts.filter(|cause| cause.rule == rule).map(|cause| cause.amount).sum()
         };
-        let placed = each.iter().flat_map(|own| own.iter().cloned().enumerate());
+        let placed = each.iter().flat_map(|causes| causes.iter().cloned().enumerate());
         let mut placed: Vec<(usize, RootCause)> = placed.collect();
         order::sort_by_key(&mut placed, |(place, cause)| {
             let is_spare = *place > 0;
@@ -155,7 +155,8 @@ impl<'a> Why<'a> {
     ) -> Vec<RootCause> {
         let cause = |rule| RootCause::new(kind, rule, evidence);
         let of_reasons = evidence.reasons.iter().filter_map(|reason| {
-            let (rule, bug) = (Rule::of_reason(&reason.because)?, Bug::named_by(&reason.because));
+            let rule = Rule::of_reason(&reason.because)?;
+            let bug = Bug::named_by(&reason.because);
             Some(RootCause { reason: Some(reason.clone()), bug, ..cause(rule) })
         });
         let of_stages = evidence.stages.iter().filter_map(|stage| {
@@ -175,15 +176,17 @@ impl<'a> Why<'a> {
 
     /// Of the largest subjects of a harm. Those of the group that fared worst come first.
     pub(super) fn evidence_of(&self, harm: &Harm) -> Vec<Arc<Evidence>> {
-        let own = self.subjects().iter().filter(|subject| {
+        let subjects = self.subjects().iter().filter(|subject| {
             subject.harms().contains(&harm.kind) && !self.is_grouped_with_earlier(subject)
         });
-        let mut all: Vec<Subject> = own.map(|subject| self.whole(subject).0).collect();
+        let mut all: Vec<Subject> = subjects.map(|subject| self.whole(subject).0).collect();
         let of_group = |subject: &Subject| -> u64 {
             let group = subject.what.group().map(|id| id.0);
             harm.parts.iter().filter(|it| Some(it.of) == group).map(|it| it.amount).sum()
         };
-        order::sort_by_key(&mut all, |own| (Reverse(of_group(own)), Reverse(own.share().1)));
+        order::sort_by_key(&mut all, |subject| {
+            (Reverse(of_group(subject)), Reverse(subject.share().1))
+        });
         let most = if harm.kind == Kind::Failed { 1 } else { SUBJECTS_MAX };
         all.iter().take(most).map(|subject| self.evidence(subject, Some(harm.kind))).collect()
     }
@@ -195,7 +198,7 @@ impl<'a> Why<'a> {
             let outputs = schedule.members(group).filter_map(|(it, _)| schedule.output_of(it));
             let ends = outputs.map(|it| self.end_of_transaction(it, (Time::ZERO, subject.time)));
             let timeout = Because::Transaction(InTransaction::TransactionTimedOut);
-            if let Some(timed_out) = ends.flatten().find(|own| own.because == timeout) {
+            if let Some(timed_out) = ends.flatten().find(|end| end.because == timeout) {
                 reasons = vec![timed_out];
             }
         }
@@ -204,7 +207,7 @@ impl<'a> Why<'a> {
         let stages = match (kind, self.records(subject)) {
             (Some(Kind::Failed), _) => self.life_of_failures(),
             (Some(kind), Some(records)) => {
-                self.life_of(kind, records.runs().iter().map(|own| (records.producer, own)))
+                self.life_of(kind, records.runs().iter().map(|run| (records.producer, run)))
             }
             _ => Vec::new(),
         };
@@ -237,8 +240,8 @@ impl<'a> Why<'a> {
             let mut rest = replicas.iter().skip_while(|(node, _)| node != chosen);
             let (_, standing) = rest.next()?;
             let is_candidate = matches!(standing, Eligibility::Valid | Eligibility::OutOfSync);
-            let is_asked = reasons.iter().any(|own| own.because.is_handover());
-            let longer = rest.find(|(node, own)| own == standing && end(*node) > end(*chosen));
+            let is_asked = reasons.iter().any(|reason| reason.because.is_handover());
+            let longer = rest.find(|(node, other)| other == standing && end(*node) > end(*chosen));
             longer.filter(|_| is_candidate && !is_asked).map(|(node, _)| *node)
         })
     }

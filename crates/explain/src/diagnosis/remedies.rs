@@ -3,6 +3,7 @@
 
 use highwater_protocol::order;
 use highwater_sim::ledger::harms::Kind;
+use highwater_sim::waits::{Wait, WaitKind};
 
 use super::rule::Part;
 use super::{RootCause, Rule, ScriptEvent};
@@ -34,7 +35,9 @@ pub(super) fn of(kind: Kind, causes: &[RootCause], script: &[ScriptEvent]) -> Ve
     let waits = causes.iter().filter(|cause| cause.amount > 0).flat_map(|cause| &cause.wait);
     let in_reasons = waits.flat_map(|wait| &wait.phase.faults).map(|fault| fault.action);
     let blamed = script.iter().filter(|event| event.blamed_for.contains(&kind));
-    let undone = each_once(in_reasons.chain(blamed.map(|event| event.actions[0])));
+    // An operator chooses the commands, and not the faults.
+    let commands = blamed.clone().filter(|event| event.is_command).map(|event| event.actions[0]);
+    let undone = each_once(commands.chain(in_reasons).chain(blamed.map(|event| event.actions[0])));
     against.chain(undone.into_iter().take(UNDONE_MAX).map(Remedy::Undo)).collect()
 }
 
@@ -43,7 +46,10 @@ fn rules_of(cause: &RootCause) -> Vec<Rule> {
     let Some(wait) = cause.wait.as_ref().filter(|_| cause.bug.is_none()) else {
         return vec![cause.rule];
     };
-    let in_chain = wait.phase.phase.chain.iter().filter_map(|wait| Rule::of_wait(wait.kind));
+    // To bring a node back sooner is no lasting cure, so that waits for its turn among the faults.
+    let is_curable = |it: &&Wait| !matches!(it.kind, WaitKind::Down | WaitKind::PowerOff);
+    let chain = wait.phase.phase.chain.iter().filter(is_curable);
+    let in_chain = chain.filter_map(|wait| Rule::of_wait(wait.kind));
     let of_faults = in_chain.filter(|rule| rule.part() == Part::Fault);
     let others = wait.delay.iter().chain(wait.timer()).filter_map(|it| Rule::of_wait(it.kind));
     order::distinct(of_faults.chain(others).chain([cause.rule]))

@@ -87,8 +87,8 @@ fn reset(writer: &StoryWriter, cause: &RootCause) -> Words {
     let subject = evidence.subject.as_ref()?;
     let who = &writer.names().node(subject.what.client()?);
     let settings = evidence.reasons.iter().flat_map(|reason| &reason.settings);
-    let policy = settings.clone().find(|own| own.key == "auto.offset.reset").map(value);
-    let Some(limit) = settings.clone().find(|own| own.key.starts_with("retention.")) else {
+    let policy = settings.clone().find(|setting| setting.key == "auto.offset.reset").map(value);
+    let Some(limit) = settings.clone().find(|setting| setting.key.starts_with("retention.")) else {
         let is_missing = evidence.find(|because| {
             matches!(because, Because::Group(InGroup::NoCommittedOffset { .. })).then_some(())
         });
@@ -196,12 +196,12 @@ pub(super) const PACE: Entry = Entry {
 fn pace(writer: &StoryWriter, cause: &RootCause) -> Words {
     let schedule = writer.run().schedule();
     let group = cause.evidence.subject.as_ref()?.what.group()?;
-    let own = too_slow(writer, group)
+    let reason = too_slow(writer, group)
         .or_else(|| Some(writer.sentences.reason(cause.reason.as_ref()?)))?;
     let partitions = writer.run().history().groups[usize::from(group.0)].partitions.len();
     let idle = schedule.members(group).count().saturating_sub(partitions);
     let idle = (idle > 0).then(|| writer.reasons().idle_members(&count(idle), &count(partitions)));
-    Some([own].into_iter().chain(idle).collect())
+    Some([reason].into_iter().chain(idle).collect())
 }
 
 fn too_slow(writer: &StoryWriter, group: GroupId) -> Option<String> {

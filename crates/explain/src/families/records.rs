@@ -90,14 +90,15 @@ fn unclean(writer: &StoryWriter, cause: &RootCause) -> Words {
     let setting = cause.reason.as_ref()?.settings.first();
     let first = match by {
         Unclean::Administrator => t.unclean_by_hand(&leader, &what),
-        _ if setting.is_some_and(|own| own.source == Source::Default) => {
+        _ if setting.is_some_and(|setting| setting.source == Source::Default) => {
             t.unclean_by_default(&leader, &what)
         }
         _ => t.unclean(topic, &leader, &what),
     };
     let longer = evidence.passed_over.map(|node| t.longer_log(&names.node(node)));
-    let is_bare =
-        |own: &Reason| matches!(own.because, Because::Group(InGroup::CommitWithoutEpoch { .. }));
+    let is_bare = |reason: &Reason| {
+        matches!(reason.because, Because::Group(InGroup::CommitWithoutEpoch { .. }))
+    };
     let bare = evidence.reasons.iter().any(is_bare).then(|| t.no_epoch.to_owned());
     let was_reset =
         evidence.reasons.iter().any(|it| Rule::of_reason(&it.because) == Some(Rule::Reset));
@@ -114,7 +115,8 @@ pub(super) const KNOWN_BUG: Entry = Entry {
 
 fn bug(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     use Because::*;
-    let (t, node) = (writer.reasons(), |node: &NodeId| writer.names().node(*node));
+    let t = writer.reasons();
+    let node = |node: &NodeId| writer.names().node(*node);
     let replicas = match cause.evidence.subject.as_ref().map(|subject| &subject.what) {
         Some(What::Diverged { replicas, .. }) => writer.names().nodes(replicas),
         _ => String::new(),
@@ -181,15 +183,14 @@ pub(super) fn lost_copies(writer: &StoryWriter, cause: &RootCause) -> Words {
     let records = &records(writer, cause);
     let stage = cause.stage.as_ref().filter(|stage| stage.is_removal())?;
     let won = evidence.stage(StageKind::Lacked);
-    let same = evidence
-        .stages
-        .iter()
-        .filter(|own| own.kind == stage.kind && won.is_none_or(|won| own.when.0 <= won.when.0));
-    let mut nodes = order::distinct(same.map(|own| own.node));
+    let same = evidence.stages.iter().filter(|other| {
+        other.kind == stage.kind && won.is_none_or(|won| other.when.0 <= won.when.0)
+    });
+    let mut nodes = order::distinct(same.map(|stage| stage.node));
     // A replica that kept some of the records lost those only to the new leader.
     if won.is_some_and(|won| nodes.contains(&won.node)) {
-        let truncated = evidence.stages.iter().filter(|own| own.kind == StageKind::Truncated);
-        let kept_some = Vec::from_iter(truncated.map(|own| own.node));
+        let truncated = evidence.stages.iter().filter(|stage| stage.kind == StageKind::Truncated);
+        let kept_some = Vec::from_iter(truncated.map(|stage| stage.node));
         nodes.retain(|node| won.is_some_and(|won| won.node == *node) || !kept_some.contains(node));
     }
     let who = &writer.names().nodes(&nodes);
@@ -199,13 +200,13 @@ pub(super) fn lost_copies(writer: &StoryWriter, cause: &RootCause) -> Words {
         _ => t.disk_lost(who, &t.them(records), many),
     };
     let had_others =
-        evidence.stages.iter().any(|own| own.is_removal() && !nodes.contains(&own.node));
+        evidence.stages.iter().any(|stage| stage.is_removal() && !nodes.contains(&stage.node));
     let second = match won {
         _ if evidence.stage(StageKind::AckedByOnlyReplica).is_some() => {
             Some(t.only_replica.to_owned())
         }
         Some(won) if had_others => Some(t.then_elected(&writer.names().node(won.node))),
-        _ => evidence.stage(StageKind::AckedByFewer).map(|own| t.isr_was(&list(&own.others))),
+        _ => evidence.stage(StageKind::AckedByFewer).map(|stage| t.isr_was(&list(&stage.others))),
     };
     Some([first].into_iter().chain(second).collect())
 }
@@ -251,13 +252,15 @@ fn weak_acks(writer: &StoryWriter, cause: &RootCause) -> Words {
     let only = &names.nodes(holders);
     let leader = &names.node(leader);
     let has = |kind: fn(NodeId) -> FaultKind| {
-        evidence.fault(|own| holders.iter().all(|node| own == kind(*node))).is_some()
+        evidence.fault(|fault| holders.iter().all(|node| fault == kind(*node))).is_some()
     };
-    let is_preferred =
-        writer.diagnosis().transitions.iter().any(|change| {
-            change.faults.is_empty()
-                && evidence.stage(StageKind::Lacked).is_some_and(|it| it.when.0 == change.time)
-        }) && evidence.reasons.iter().any(|own| matches!(own.because, Because::Preferred { .. }));
+    let is_preferred = writer.diagnosis().transitions.iter().any(|change| {
+        change.faults.is_empty()
+            && evidence.stage(StageKind::Lacked).is_some_and(|it| it.when.0 == change.time)
+    }) && evidence
+        .reasons
+        .iter()
+        .any(|reason| matches!(reason.because, Because::Preferred { .. }));
     Some(vec![match evidence.passed_over.filter(|node| holders.contains(node)) {
         Some(node) => t.passed_over(&names.node(node), them, &acks, leader),
         None if is_preferred => t.only_had_at_handover(only, them, leader, rule),
@@ -305,7 +308,7 @@ fn no_idempotence(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     Some(match kind {
         Kind::Reordered => t.overtaken(&who),
         _ if cause.evidence.stage(StageKind::Unanswered).is_some() => t.sent_again_unanswered(&who),
-        _ => match cause.evidence.stage(StageKind::Unreplicated).and_then(|own| own.setting) {
+        _ => match cause.evidence.stage(StageKind::Unreplicated).and_then(|stage| stage.setting) {
             Some(timer) => t.sent_again_after(&who, &writer.setting(&timer)),
             None => t.sent_again(&who),
         },

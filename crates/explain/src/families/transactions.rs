@@ -93,14 +93,14 @@ fn transaction_timeout(writer: &StoryWriter, cause: &RootCause) -> Words {
     let interval = spec
         .config
         .transaction_interval
-        .filter(|own| spec.interval.is_some() && *own >= spec.config.transaction_timeout_ms);
+        .filter(|length| spec.interval.is_some() && *length >= spec.config.transaction_timeout_ms);
     let member = spec.config.input.map(|it| &run.schedule().consumers[usize::from(it)].config);
     let poll = member.filter(|it| {
         it.process_time * u64::from(it.max_poll_records) > spec.config.transaction_timeout_ms
     });
-    let cause = poll
-        .map(|own| t.whole_poll(&count(own.max_poll_records)))
-        .or(interval.map(|own| writer.sentences.story().long_transactions(&rough_duration(own))));
+    let cause =
+        poll.map(|config| t.whole_poll(&count(config.max_poll_records))).or(interval
+            .map(|length| writer.sentences.story().long_transactions(&rough_duration(length))));
     Some([t.transaction_timeout(&writer.setting(setting))].into_iter().chain(cause).collect())
 }
 

@@ -26,8 +26,6 @@ use crate::why::Why;
 
 /// Of more further harms than this, only the worst gets its reason.
 const FURTHER_MAX: usize = 2;
-/// Line two of a run without harm has so many sentences. The others are notes.
-const ABSORBED_MAX: usize = 2;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Story {
@@ -155,7 +153,9 @@ impl<'a> StoryWriter<'a> {
         let t = self.reasons();
         let mut sentences: Vec<String> = match self.diagnosis.first_kind() {
             Some(_) => self.of_line_one().into_iter().map(|(_, text)| text).collect(),
-            None => self.reasons_without_harm().into_iter().take(ABSORBED_MAX).collect(),
+            None => {
+                self.reasons_without_harm().into_iter().take(self.absorbed_in_line_two()).collect()
+            }
         };
         let has_election =
             self.diagnosis.transitions.iter().any(|it| it.kind == TransitionKind::Elected);
@@ -187,7 +187,7 @@ impl<'a> StoryWriter<'a> {
             .iter()
             .filter(|it| matches!(it, Conclusion::ExactlyOnce { .. }));
         let absorbed = if story.kind.is_none() { self.reasons_without_harm() } else { Vec::new() };
-        story.notes = absorbed.into_iter().skip(ABSORBED_MAX).collect();
+        story.notes = absorbed.into_iter().skip(self.absorbed_in_line_two()).collect();
         story.notes.extend(held.map(|conclusion| conclusion.sentence(lang)));
         story.notes.extend(self.notes_of_trials(&story));
         story

@@ -411,6 +411,12 @@ impl Faults {
         self.of_node(node).rfind(|fault| fault.time <= time).copied()
     }
 
+    pub(crate) fn last_power_loss(&self, node: NodeId, time: Time) -> Option<Fault> {
+        let is_it =
+            |fault: &&Fault| matches!(fault.kind, FaultKind::LostPower(_)) && fault.time <= time;
+        self.of_node(node).rfind(is_it).copied()
+    }
+
     /// What a node's disk lost in an interval, the last.
     pub(crate) fn disk_of(&self, node: NodeId, (from, to): Interval) -> Option<Fault> {
         let mut within = self.disks.iter().filter(|fault| fault.time >= from && fault.time <= to);

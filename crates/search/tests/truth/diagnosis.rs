@@ -157,7 +157,10 @@ fn each_harm_of_each_example_has_one_reason() {
                 let mut kinds = verdict.assessment.harms().iter().map(|harm| harm.kind);
                 kinds.find(|kind| subject.harms().contains(kind))
             };
-            let subjects = why.subjects().iter().filter(|it| worst(it) == Some(harm.kind));
+            // Failed writes are all that an outage of a producer without retries leaves.
+            let is_its =
+                |kind| kind == harm.kind || (harm.kind, kind) == (Kind::Writes, Kind::Failed);
+            let subjects = why.subjects().iter().filter(|it| worst(it).is_some_and(is_its));
             let reasons =
                 Vec::from_iter(subjects.map(|it| sentences.main_reason(why, &why.tell(it))));
             let is_same = reasons.is_empty() || reasons.iter().any(|it| in_story.contains(it));

@@ -155,14 +155,15 @@ fn brokers_outside_the_isr_cannot_lead() {
 }
 
 #[test]
-fn after_many_steps_further_harms_are_only_named() {
+fn after_many_steps_further_harms_get_no_reason() {
     let faults =
         (1..=12).map(|it| format!("at {}s power-loss broker {} for 9s\n", it * 7, it % 3 + 1));
     let script = "brokers 1..3\ntopic t partitions=3 replication.factor=2\n\
         producer p acks=1 rate=10/s\nconsumer c group.id=g\nconsumer d\nrun 100s\n";
     let answer = ask("why", &(script.to_owned() + &faults.collect::<String>()));
     assert_eq!(answer.0.lines().filter(|line| line.starts_with("  ")).count(), 6, "{}", answer.0);
-    answer.says(&["more events left out", "more harms: ", "why --all"]);
+    answer.says(&["more events left out", "in all. 60 records were read", "why --all"]);
+    assert!(answer.0.split_whitespace().count() <= 300, "{}", answer.0);
 }
 
 #[test]
@@ -173,7 +174,7 @@ fn a_lost_majority_is_not_put_down_to_one_of_its_faults() {
         at 5s stop broker 3 for 40s
         at 20s pause broker 1 for 15s
         run 60s";
-    in_full(script).says(&["was paused", "no smaller without line 4."]);
+    in_full(script).says(&["Broker 1 was paused while broker 3 was down", "lost their majority"]);
     verdict(script).lacks("shut down");
 }
 

@@ -109,7 +109,7 @@ fn the_first_advice_comes_from_any_part_of_the_reason() {
         ("static-deploy", "This is a healthy deploy"),
         ("sarama", "Set Producer.Retry.Max="),
         ("two-controllers-down", "Bring controller 102 back"),
-        ("two-in-one-rack", "Add a rack"),
+        ("two-in-one-rack", "Add a broker in a new rack"),
         ("library-timeout", "Set message.timeout.ms="),
         ("member-crashes", "Set session.timeout.ms="),
     ] {
@@ -168,6 +168,41 @@ fn records_that_nobody_read_are_as_bad_with_a_group_as_without() {
 #[test]
 fn a_replica_that_had_flushed_some_records_is_not_said_to_have_lost_them() {
     why("all-lose-power").line(2).begins("Broker 2 lost power").says(&["broker 2 became leader"]);
+}
+
+#[test]
+fn a_dead_connection_is_put_down_to_the_power_loss_and_not_to_a_later_fault() {
+    let script = "kafka 0.8.2
+        brokers 1..3
+        topic t replicas=[3]
+        producer p acks=0 rate=20/s
+        consumer c
+        at 8s power-loss broker 3 for 9s
+        at 24s pause broker 3 for 5s
+        run 32s";
+    ask("why", script).says(&["A power failure"]).lacks("paused at 24 s. A power failure");
+}
+
+#[test]
+fn a_lasting_cure_comes_before_a_quicker_restart() {
+    let script = "topic t replicas=[1,2] min.insync.replicas=2
+        producer p rate=20/s
+        at 2s crash broker 2
+        run 20s";
+    ask("advise", script).piece(1).begins("Run 3 brokers, and give t 3 replicas");
+}
+
+#[test]
+fn only_a_transactional_producer_that_is_down_is_told_to_restart() {
+    let script = super::on_three(
+        "topic u replicas=[2,3,1]
+        producer p topic=t rate=20/s count=200
+        consumer a topic=t group.id=g process.time=40ms session.timeout.ms=6s commit=after
+        producer out topic=u input=a transactional.id=x
+        at 7s pause consumer a for 10s
+        run 50s",
+    );
+    ask("advise --all", &script).says(&["why consumer a pauses"]).lacks("restart producer");
 }
 
 #[test]

@@ -12,7 +12,7 @@ fn a_hurried_roll_has_its_steps() {
         run 40s",
     );
     ask("why", script).says(&[
-        "still starting",
+        "restarted before the last was back in the ISR",
         "3 brokers restarted in turn",
         "only when the last one is back in sync",
     ]);
@@ -25,7 +25,8 @@ fn a_small_delay_builds_a_queue() {
         at 5s slow broker 1 <-> broker 2 latency=700ms for 20s
         run 40s",
     );
-    ask("why", script).says(&["a delay of 700 ms", "until every in-sync replica has it"]);
+    ask("why", script)
+        .says(&["(latency 700 ms)", "acks=all waited for broker 2, still in the ISR"]);
     ask("advise --all", script).says(&["batch.size"]);
 }
 
@@ -281,11 +282,7 @@ fn a_poll_that_outlasts_its_transaction_is_a_loop() {
         run 120s",
     );
     ask("why", script)
-        .says(&[
-            "transaction.timeout.ms (5 s)",
-            "max.poll.records (500)",
-            "rounds without progress",
-        ])
+        .says(&["transaction.timeout.ms (5 s)", "max.poll.records (500)", "stuck in a loop"])
         .lacks("can't tell");
     ask("advise", script).says(&["max.poll.records=50"]);
 }

@@ -16,7 +16,9 @@ fn a_group_waits_for_a_stopped_member_and_not_for_a_rebalance() {
         let rest = format!("consumer b group.id=g\nat 10s stop consumer a{length}");
         with_member("session.timeout.ms=10s", &rest)
     };
-    ask("why", &script(" for 5s")).says(&["waited for consumer a"]).lacks("rebalance");
+    let answer = ask("why", &script(" for 5s"));
+    answer.says(&["waited for consumer a", "without a rebalance"]);
+    assert_eq!(answer.0.matches("rebalance").count(), 1, "{}", answer.0);
     ask("why", &script("")).says(&["waited for the session of consumer a to expire"]);
 }
 

@@ -111,7 +111,7 @@ fn held_up_responses_lead_to_duplicates() {
         .says(&[
             "reached broker 1, but the cut held the responses up",
             "request.timeout.ms (4 s)",
-            "again",
+            "retried without idempotence",
         ])
         .lacks("could not reach");
 }
@@ -177,8 +177,8 @@ fn refused_writes_expire() {
         at 5s stop broker 2 for 50s
         run 70s";
     ask("why", script).says(&[
-        "min.insync.replicas (2)",
         "writes failed",
+        "min.insync.replicas (2)",
         "delivery.timeout.ms (35 s)",
     ]);
     ask("why --all", script).says(&["NOT_ENOUGH_REPLICAS"]);
@@ -238,7 +238,7 @@ fn slow_writes_are_not_stopped_ones() {
         at 5s slow disk of broker 2 latency=2s for 30s
         run 50s",
     );
-    verdict(script).begins("Writes waited for up to").says(&["took 2 s on broker 2"]);
+    verdict(script).begins("Writes waited for up to").says(&["broker 2 took 2 s for each write"]);
     ask("advise --all", script).says(&["stop broker 2 at 10 s"]);
 }
 

@@ -15,7 +15,7 @@ fn a_deletion_is_no_loss_and_no_outage() {
         run 15s",
     );
     ask("run", &script)
-        .begins("No acknowledged record was lost")
+        .begins("At the end, broker 1 is down. No acknowledged record was lost")
         .says(&["Writes were not interrupted", "Reads were not interrupted"])
         .says(&["Topic t was deleted with its records", "held ", "t/0 is deleted with its topic"]);
     in_full(&script).lacks("no leader").lacks("No leader was left");

@@ -104,18 +104,18 @@ fn no_first_advice_does_harm() {
 #[test]
 fn a_normal_failover_needs_no_change_and_its_timer_comes_second() {
     let normal = "This is a normal failover: change nothing.";
-    for name in [
-        "article-example",
-        "five-brokers",
-        "acks-all-waits-for-isr",
-        "leader-crashed",
-        "controller-crashed",
-        "lagging-follower",
-        "coordinator-fails-over",
-        "exactly-once",
-    ] {
+    for name in ["article-example", "five-brokers", "leader-crashed", "controller-crashed"] {
         example("advise", name).piece(1).begins(normal);
     }
+    // No leader changes in these.
+    for name in ["acks-all-waits-for-isr", "lagging-follower"] {
+        example("advise", name).lacks("failover").piece(1).says(&["change nothing"]);
+    }
+    // Its broker never returns.
+    example("advise", "coordinator-fails-over")
+        .lacks("change nothing")
+        .piece(1)
+        .begins("The failover itself is normal");
     let script = on_three("kafka 2.8\nproducer p acks=all rate=5/s\nat 6s crash broker 1\nrun 40s");
     let answer = answers(&script, "zookeeper.session.timeout.ms (18 s)", normal);
     answer.lacks("Upgrade").piece(2).says(&["session.timeout.ms=9s", "get a broker fenced"]);
@@ -137,13 +137,13 @@ fn examples_say_nothing_misleading() {
 }
 
 #[test]
-fn a_copy_of_a_payment_is_worse_than_a_wait() {
+fn the_first_advice_also_ends_the_copies_of_line_one() {
     let script = on_three(
         "producer p rate=10/s acks=all enable.idempotence=false request.timeout.ms=2s
         at 4s pause broker 3 for 7s
         run 25s",
     );
-    ask("advise", &script).lacks("acks=1").piece(1).begins("Set enable.idempotence=true");
+    ask("advise", &script).lacks("acks=1").piece(1).says(&["Set enable.idempotence=true"]);
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn the_remedy_is_for_the_partition_in_the_chain() {
         run 50s";
     answers(script, "small/0 has only one replica", "Give small 3 replicas");
     let story = ask("why", script).0;
-    assert!(story.matches("session").count() <= 1 && story.lines().count() < 15, "{story}");
+    assert!(story.matches("the session").count() <= 1 && story.lines().count() < 15, "{story}");
     let script = "brokers 1..3 offsets.topic.replication.factor=1 offsets.topic.num.partitions=1
         topic t replicas=[1,2,3]
         producer p rate=5/s

@@ -267,7 +267,13 @@ impl Remedies<'_> {
         else {
             return Vec::new();
         };
+        // A paused member that is removed sooner only repeats more when it wakes.
+        let is_paused = phase.faults.iter().any(|it| matches!(it.kind, FaultKind::Paused(_)));
+        if is_paused && key.ends_with("session.timeout.ms") && cause.rule == Rule::Rebalance {
+            return Vec::new();
+        }
         let waits = obstacle.phases.iter().flat_map(|phase| &phase.phase.chain).filter(is_its);
+
         let waits = waits.filter(|wait| wait.setting() == Some(key));
         each_once(waits.filter_map(|wait| self.shortened(wait, obstacle.nodes.first().copied())))
     }

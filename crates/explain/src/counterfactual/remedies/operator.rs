@@ -143,10 +143,12 @@ impl Remedies<'_> {
     fn sooner(&self, fault: &Fault) -> Option<Edit> {
         let schedule = self.schedule();
         let node = fault.kind.node().filter(|_| !fault.kind.is_slow())?;
-        let is_producer = self.why.run().producer_index(node).is_some();
-        let at = if is_producer { fault.time + RESTART } else { reaction_to(fault.time) };
+        let producer = self.why.run().producer_index(node).map(|index| &schedule.producers[index]);
+        let is_restart = producer.is_some_and(|spec| spec.config.transactional_id.is_some())
+            && !matches!(fault.kind, FaultKind::Paused(_));
+        let at = if is_restart { fault.time + RESTART } else { reaction_to(fault.time) };
         let undo = schedule.actions[fault.action as usize].action.undo()?;
-        let conduct = match is_producer {
+        let conduct = match is_restart {
             true => Conduct::RestartProducer(self.named(|names| names.writer(node))),
             false => Conduct::BringBack(self.who(node), at),
         };

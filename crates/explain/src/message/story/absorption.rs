@@ -9,10 +9,19 @@ use crate::message::figures::{rough_duration, rough_instant};
 use crate::why::{Fault, FaultKind, each_once};
 
 impl StoryWriter<'_> {
+    /// For how many faults line two says what absorbed them. The last state leaves room for one.
+    pub(super) fn absorbed_in_line_two(&self) -> usize {
+        if self.diagnosis.assessment.leads_with_last_state() { 1 } else { 2 }
+    }
+
     /// One sentence each. A known bug goes first, and a change that was asked for last.
     pub(super) fn reasons_without_harm(&self) -> Vec<String> {
-        let absorbed = self.diagnosis.absorptions.iter().map(|it| self.absorbed(it));
-        let mut all = each_once(absorbed);
+        let mut absorptions = Vec::from_iter(&self.diagnosis.absorptions);
+        if self.diagnosis.assessment.leads_with_last_state() {
+            let is_over = |it: &&Absorption| it.faults.iter().all(|fault| fault.until.is_some());
+            order::sort_by_key(&mut absorptions, is_over);
+        }
+        let mut all = each_once(absorptions.into_iter().map(|it| self.absorbed(it)));
         if let Some(change) = &self.diagnosis.change {
             match (change.rule, self.reason_of(change)) {
                 (Rule::KnownBug, Some(reason)) => all.insert(0, reason),

@@ -375,8 +375,8 @@ impl StoryWriter<'_> {
                     ((first.at, first.at), text)
                 }
                 _ => {
-                    let own = event.faults.iter().filter(|_| is_cause);
-                    faults.extend(own.map(|fault| (*fault, Priority::Cause)));
+                    let blamed = event.faults.iter().filter(|_| is_cause);
+                    faults.extend(blamed.map(|fault| (*fault, Priority::Cause)));
                     continue;
                 }
             };

@@ -21,7 +21,7 @@ impl StoryWriter<'_> {
         let sentences = self.sentences;
         let has_faults = self.diagnosis.script.iter().any(|event| !event.faults.is_empty());
         let needs_none = cause.is_proved && cause.faults().is_empty() && has_faults;
-        let chance = causes.chance.filter(|own| own.kind == cause.kind).map(|chance| {
+        let chance = causes.chance.filter(|chance| chance.kind == cause.kind).map(|chance| {
             let (seeds, (least, most)) = (count(chance.seeds), chance.range);
             match chance.harmed < chance.seeds {
                 true => t.chance(&count(chance.harmed), &seeds),
@@ -29,13 +29,13 @@ impl StoryWriter<'_> {
             }
         });
         let timing = cause.timing.as_ref();
-        let shifts = timing.and_then(|own| sentences.line_numbers(causes, &own.shifting));
+        let shifts = timing.and_then(|timing| sentences.line_numbers(causes, &timing.shifting));
         let notes = [
             self.either(causes, cause),
             (needs_none && story.told.is_empty()).then(|| t.no_fault.to_owned()),
-            chance
-                .or(timing
-                    .map(|own| sentences.story().timing(&count(own.harmed), &count(own.tried)))),
+            chance.or(timing.map(|timing| {
+                sentences.story().timing(&count(timing.harmed), &count(timing.tried))
+            })),
             shifts.map(|lines| sentences.story().only_shifts(&lines)),
         ];
         notes.into_iter().flatten().collect()

@@ -112,12 +112,21 @@ impl StoryWriter<'_> {
         let t = self.reasons();
         let mut groups = alike(faults);
         let latest = groups.pop()?;
+        // A slowdown needs its measure.
+        if groups.is_empty() && latest[0].kind.is_slow() {
+            return Some(self.closed(self.sentences.faults(&latest, None)));
+        }
         let (lasting, others): (Vec<_>, Vec<_>) = groups.into_iter().partition(|group| {
             let Fault { time, until, .. } = group[0];
             time < latest[0].time && until.is_none_or(|until| until > latest[0].time)
         });
         let happened = others.iter().rev().take(EARLIER_MAX).rev().chain([&latest]);
-        let happened = happened.map(|group| self.sentences.happened(group, false));
+        let happened = happened.map(|group| {
+            let clause = self.sentences.happened(group, false);
+            let is_earlier = group[0].time < latest[0].time;
+            if is_earlier { t.at(&clause, &rough_instant(group[0].time)) } else { clause }
+        });
+
         let happened = self.names().clauses(happened.collect());
         let states = self.states_of(&lasting);
         Some(self.closed(match states.is_empty() {

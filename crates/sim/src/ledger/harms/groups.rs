@@ -191,7 +191,8 @@ impl GroupReader<'_> {
                 // A deleted topic takes its committed offsets with it.
                 self.run.history().partition(own.partition)?.change_at(time)?;
                 let from = own.committed_at(Time(time.0.checked_sub(1)?))?;
-                let (partition, to) = (own.partition, own.committed_at(time));
+                let partition = own.partition;
+                let to = own.committed_at(time);
                 (to < Some(from)).then_some(Rewind { time, fact: *id, partition, from, to })
             }));
         }

@@ -29,17 +29,19 @@ impl Throttled {
     pub fn all(run: &Run) -> Vec<Throttled> {
         let history = run.history();
         let partitions = history.partitions.iter().filter(|_| !history.holdups.is_empty());
-        let replicas =
-            partitions.flat_map(|own| own.replicas.iter().map(move |it| (own, it.broker)));
-        replicas.filter_map(|(own, replica)| Throttled::of(run, own, replica)).collect()
+        let replicas = partitions
+            .flat_map(|history| history.replicas.iter().map(move |it| (history, it.broker)));
+        replicas.filter_map(|(history, replica)| Throttled::of(run, history, replica)).collect()
     }
 
-    fn of(run: &Run, own: &PartitionHistory, replica: NodeId) -> Option<Throttled> {
-        let (partition, now) = (own.partition, run.now());
-        let state = &own.changes.last()?.2.registration;
+    fn of(run: &Run, history: &PartitionHistory, replica: NodeId) -> Option<Throttled> {
+        let partition = history.partition;
+        let now = run.now();
+        let state = &history.changes.last()?.2.registration;
         let leader = state.leader.filter(|_| !state.isr.contains(&replica))?;
         let rate = run.probe(now, |probe| probe.throttle(replica, partition))?.number;
-        let (target, copy) = (own.replica(leader)?, own.replica(replica)?);
+        let target = history.replica(leader)?;
+        let copy = history.replica(replica)?;
         let out_since = copy.states.last()?.0;
         let marks =
             run.history().holdups.iter().filter(|(_, node, event)| {
@@ -55,7 +57,8 @@ impl Throttled {
             && least(0) > least(CYCLE.0)
             && lag(0) > lag(2 * CYCLE.0)
             && end(0) > end(CYCLE.0 / 10);
-        let (behind, is_added) = (lag(0).max(0) as u64, state.adding_replicas.contains(&replica));
+        let behind = lag(0).max(0) as u64;
+        let is_added = state.adding_replicas.contains(&replica);
         Some(Throttled { partition, replica, rate, since, behind, falls_behind, is_added })
     }
 }
