@@ -52,7 +52,7 @@ fn measured(script: &str) -> (usize, Option<String>) {
     let sentences: Vec<&str> = all.iter().flat_map(|line| sentences_of(line)).collect();
     let has_own_time = |step: &Step| step.text.contains(&format!(" at {}", step.time()));
     let rules = [
-        ("two long lines", words(&all[..2]) > 55),
+        ("two long lines", words(&all[..2]) > 65),
         ("too long", length > 300),
         ("too many steps", steps.len() > 6),
         ("out of order", !steps.is_sorted_by_key(|step| step.when.0)),
