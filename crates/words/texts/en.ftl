@@ -7483,6 +7483,8 @@ step-throttle = a throttle held up { $clients }
 step-rebalance = { $clients } waited for a rebalance
 # $clients, $broker
 step-old-leader = { $clients } waited for { $broker }, the former leader
+# $clients, $broker
+step-dead-connection = { $clients } waited on a dead connection to { $broker }
 step-open-transaction = { $clients } waited for an open transaction
 step-stopped = { $clients } made no progress
 step-unknown = Highwater can't tell what held up { $clients }

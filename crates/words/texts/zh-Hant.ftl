@@ -5193,7 +5193,7 @@ reason-left-too-few = 同步副本數低於 { $minimum }
 reason-left-none = 沒有副本能成為 leader
 reason-new-watermark = 新 leader（{ $leader }）的高水位
 reason-longest-log = 這裡當選的是日誌最長的副本，而真實的 Kafka 不會這樣選。
-reason-same-offsets = 新訊息佔用了消費者已經讀過的偏移量。
+reason-same-offsets = 新訊息佔用了消費者已經讀過的 offset。
 reason-crashed-before-commit = 它在下一次提交之前崩潰了。
 
 ## The steps of a story: clauses without their time and full stop
@@ -5234,6 +5234,7 @@ step-recovery = { $clients } 在等待 { $brokers } 恢復日誌
 step-throttle = { $clients } 因限流而受阻
 step-rebalance = { $clients } 在等待再平衡
 step-old-leader = { $clients } 還在等舊 leader（{ $broker }）
+step-dead-connection = { $clients } 與 { $broker } 的連線已經失效，但仍在等待
 step-open-transaction = { $clients } 在等待交易結束
 step-stopped = { $clients } 沒有進展
 step-unknown = Highwater 無法判斷 { $clients } 在等什麼
@@ -5401,7 +5402,7 @@ absorbed-late-handover = { $nodes } 花了 { $length } 才交接完，期間 par
 absorbed-roll = { $roll }：每個都先交接了 partition，{ $rest }。
 absorbed-replaced = { $fault }，但其他副本接手了，{ $rest }。
 absorbed-dropped = { $fault }：{ $brokers } 被移出 ISR，{ $rest }。
-absorbed-copied = { $fault }，隨後從 leader 重新複製了資料。
+absorbed-copied = { $fault }，隨後從 leader 重新複製了各個 partition。
 absorbed-no-controller = { $fault }，但沒有控制器也能繼續寫入：只有變更才需要它。
 absorbed-majority = { $fault }，但其餘的控制器仍佔多數。
 absorbed-no-change = { $fault }，但 leader 和 ISR 都沒有變化。

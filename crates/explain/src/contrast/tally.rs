@@ -57,7 +57,10 @@ impl Measure {
     }
 
     pub(crate) fn is_time(self) -> bool {
-        !matches!(self, Measure::Harm(kind) if !matches!(kind.unit(), Unit::Outages | Unit::Latency))
+        match self {
+            Measure::Harm(kind) => matches!(kind.unit(), Unit::Outages | Unit::Latency),
+            _ => true,
+        }
     }
 
     /// Times that differ by less than a twentieth, or than a millisecond, are equal.

@@ -186,7 +186,7 @@ impl<'a> Why<'a> {
         }
     }
 
-    /// Whether it silenced a broker, or cut brokers off from their sessions, for less than those last.
+    /// Whether it kept heartbeats away for less than a session lasts.
     fn is_shorter_than_session(&self, fault: Fault) -> bool {
         let schedule = self.run().schedule();
         let is_silence = match fault.kind {

@@ -108,7 +108,9 @@ impl Obstacle {
         let has_other_node = !self.nodes.iter().any(|node| next.nodes.contains(node));
         self.rule == next.rule
             && match self.rule {
-                Rule::TooFew | Rule::Slow | Rule::Unlisted => kind(self) == kind(next),
+                Rule::TooFew | Rule::Hurried | Rule::Slow | Rule::Unlisted => {
+                    kind(self) == kind(next)
+                }
                 Rule::BrokerSession | Rule::Follower => !has_other_node || next.nodes.is_empty(),
                 _ => true,
             }
@@ -326,7 +328,7 @@ impl Why<'_> {
         if state.replicas.len() as u64 <= needed {
             obstacle.rule = Rule::NoSpare;
         } else if wait.kind == WaitKind::MinIsr || is_leaderless {
-            // A replica that runs but is out of sync has its own remedies, unless a roll left it so.
+            // A running replica that is out of sync has its own remedies, except during a roll.
             let has_stale_replica = is_leaderless && obstacle.has_wait(WaitKind::OutOfSync);
             obstacle.hurried = self.hurried_stop(id, seen).filter(|(stop, _)| {
                 !has_stale_replica || matches!(stop.kind, FaultKind::Restarted(_))

@@ -41,7 +41,7 @@ impl Why<'_> {
                 self.add_transition(&mut all, change, kind, nodes);
             }
         }
-        // A broker that leaves some ISRs as a follower leaves those of its own partitions with them.
+        // A broker that leaves ISRs as a follower also leaves those of the partitions it led.
         for change in changes.iter().filter(|it| it.moves_leader() && it.after.leader.is_some()) {
             let left = without(&change.before.isr, &change.after.isr);
             let same = all.iter_mut().find(|known| {

@@ -238,8 +238,11 @@ impl Why<'_> {
         };
         let recent =
             phases.iter().rev().filter(|it| last.phase.to.since(it.phase.to) <= SEQUEL * 2);
-        // A member learns of a rebalance with a heartbeat, but that is not what the group waited for.
-        let is_sequel = |end: &End| matches!(end, End::Timer(wait) if wait.kind == WaitKind::Heartbeat || wait.kind.is_attempt());
+        // A member learns of a rebalance with a heartbeat, but the group didn't wait for that.
+        let is_sequel = |end: &End| match end {
+            End::Timer(wait) => wait.kind == WaitKind::Heartbeat || wait.kind.is_attempt(),
+            _ => false,
+        };
         let is_recent = |time: Time| time <= last.phase.to && last.phase.to.since(time) <= SEQUEL;
         let repaired = || {
             let over = faults.iter().filter(|fault| fault.until.is_some_and(is_recent));

@@ -157,15 +157,18 @@ fn each_harm_of_each_example_has_one_reason() {
                 let mut kinds = verdict.assessment.harms().iter().map(|harm| harm.kind);
                 kinds.find(|kind| subject.harms().contains(kind))
             };
+            if !why.subjects().iter().any(|it| worst(it) == Some(harm.kind)) {
+                continue;
+            }
             // Failed writes are all that an outage of a producer without retries leaves.
             let is_its =
                 |kind| kind == harm.kind || (harm.kind, kind) == (Kind::Writes, Kind::Failed);
             let subjects = why.subjects().iter().filter(|it| worst(it).is_some_and(is_its));
             let reasons =
                 Vec::from_iter(subjects.map(|it| sentences.main_reason(why, &why.tell(it))));
-            let is_same = reasons.is_empty() || reasons.iter().any(|it| in_story.contains(it));
+            let is_same = reasons.iter().any(|it| in_story.contains(it));
             assert!(is_same, "{}: {in_story}\n{reasons:#?}", preset.id);
-            harms += usize::from(!reasons.is_empty());
+            harms += 1;
         }
     }
     assert!(harms > 80, "{harms}");

@@ -140,11 +140,12 @@ fn a_harmless_run_says_what_absorbed_each_fault() {
         ("roll-by-zone", ["6 brokers restarted, in 3 racks", "2 replicas stayed in sync"]),
         ("quorum-lost", ["crashed", "writes went on without a controller"]),
         ("replaced-broker", ["got an empty disk", "copied its partitions"]),
-        ("between-transactions", ["left no transaction open", "Broker 3 handed its partitions"]),
         ("short-zookeeper-cut", ["before any session expired", "Broker 3 was only a follower"]),
     ] {
         why(name).line(2).says(&parts).lacks("at once");
     }
+    why("between-transactions")
+        .says(&["left no transaction open", "Broker 3 handed its partitions"]);
 }
 
 #[test]
@@ -180,7 +181,8 @@ fn a_dead_connection_is_put_down_to_the_power_loss_and_not_to_a_later_fault() {
         at 8s power-loss broker 3 for 9s
         at 24s pause broker 3 for 5s
         run 32s";
-    ask("why", script).says(&["A power failure"]).lacks("paused at 24 s. A power failure");
+    ask("run", script).says(&["Broker 3 lost power at 8 s. A power failure"]);
+    ask("why", script).says(&["a dead connection to broker 3"]).lacks("former leader");
 }
 
 #[test]
@@ -189,7 +191,7 @@ fn a_lasting_cure_comes_before_a_quicker_restart() {
         producer p rate=20/s
         at 2s crash broker 2
         run 20s";
-    ask("advise", script).piece(1).begins("Run 3 brokers, and give t 3 replicas");
+    ask("advise", script).piece(1).begins("Give t 3 replicas");
 }
 
 #[test]

@@ -12,7 +12,7 @@ fn a_hurried_roll_has_its_steps() {
         run 40s",
     );
     ask("why", script).says(&[
-        "restarted before the last was back in the ISR",
+        "Broker 3 was stopped before broker 1 was back in the ISR, which left no replica",
         "3 brokers restarted in turn",
         "only when the last one is back in sync",
     ]);

@@ -70,7 +70,19 @@ fn a_fixed_bug_has_its_number_and_the_earliest_release() {
             _ => example("advise", name),
         };
         answer.line(2).says(&[issue]);
-        answer.piece(1).begins(&format!("Upgrade to Kafka {release} or later")).says(&[issue]);
+        let upgrade = format!("Upgrade to Kafka {release} or later");
+        answer.piece(1).says(&[&upgrade, issue]);
+        // There the upgrade keeps the loss, so the advice against that goes first.
+        if ![
+            "divergence-after-power-loss",
+            "logs-diverge-after-fast-elections",
+            "unfenced-fetch",
+            "answer-mixes-epochs",
+        ]
+        .contains(&name)
+        {
+            answer.piece(1).begins(&upgrade);
+        }
     }
     for name in ["answer-mixes-epochs", "unfenced-fetch"] {
         example("why --all", name).says(&["did not show the difference."]);
@@ -104,19 +116,19 @@ fn no_first_advice_does_harm() {
 #[test]
 fn a_normal_failover_needs_no_change_and_its_timer_comes_second() {
     let normal = "This is a normal failover: change nothing.";
-    for name in ["article-example", "five-brokers", "leader-crashed", "controller-crashed"] {
+    for name in ["article-example", "five-brokers"] {
         example("advise", name).piece(1).begins(normal);
     }
     // No leader changes in these.
     for name in ["acks-all-waits-for-isr", "lagging-follower"] {
         example("advise", name).lacks("failover").piece(1).says(&["change nothing"]);
     }
-    // Its broker never returns.
-    example("advise", "coordinator-fails-over")
-        .lacks("change nothing")
-        .piece(1)
-        .begins("The failover itself is normal");
-    let script = on_three("kafka 2.8\nproducer p acks=all rate=5/s\nat 6s crash broker 1\nrun 40s");
+    // Their brokers never return.
+    for name in ["leader-crashed", "controller-crashed", "coordinator-fails-over"] {
+        let answer = example("advise", name);
+        answer.lacks("change nothing").piece(1).begins("The failover itself is normal. Bring");
+    }
+    let script = on_three("kafka 2.8\nproducer p rate=5/s\nat 6s crash broker 1 for 25s\nrun 50s");
     let answer = answers(&script, "zookeeper.session.timeout.ms (18 s)", normal);
     answer.lacks("Upgrade").piece(2).says(&["session.timeout.ms=9s", "get a broker fenced"]);
     // With a session that is longer than Kafka's own, there is something to change.

@@ -1,5 +1,5 @@
-//! The events that a story could tell: the script's faults, the changes of leaders and ISRs, and what
-//! happened to records.
+//! The events that a story could tell: the script's faults, the changes of leaders and ISRs, and
+//! what happened to records.
 
 use highwater_protocol::{Micros, Time, order};
 use highwater_scenario::Names;
@@ -272,8 +272,13 @@ impl StoryWriter<'_> {
             let time = parts[0].when.0;
             let subjects = self.diagnosis.causes(Some(kind)).iter();
             let subject = subjects.filter_map(|cause| cause.evidence.subject.as_ref()).find(|it| {
-                matches!(it.what, What::Skipped { records, .. } | What::Repeated { records, .. } if records == share)
-                    && it.time.0.abs_diff(time.0) <= TOGETHER.0
+                match it.what {
+                    What::Skipped { records, .. } | What::Repeated { records, .. } => {
+                        records == share
+                    }
+                    _ => false,
+                }
+                &&it.time.0.abs_diff(time.0) <= TOGETHER.0
             });
             let text = match (subject, kind) {
                 (Some(subject), _) => self.sentences.subject(subject),

@@ -184,9 +184,8 @@ impl StoryWriter<'_> {
                 Some(role) => t.still(who, whom, self.role(role)),
                 None => t.waited_for(who, whom),
             },
-            (Rule::OldLeader, Some(WaitKind::NewLeader | WaitKind::DeadConnection)) => {
-                t.old_leader(who, whom)
-            }
+            (Rule::OldLeader, Some(WaitKind::NewLeader)) => t.old_leader(who, whom),
+            (Rule::OldLeader, Some(WaitKind::DeadConnection)) => t.dead_connection(who, whom),
             (Rule::Slow | Rule::Disk | Rule::Unreachable | Rule::OldLeader, _) => {
                 t.waited_for(who, whom)
             }
