@@ -272,13 +272,11 @@ impl StoryWriter<'_> {
             let time = parts[0].when.0;
             let subjects = self.diagnosis.causes(Some(kind)).iter();
             let subject = subjects.filter_map(|cause| cause.evidence.subject.as_ref()).find(|it| {
-                match it.what {
-                    What::Skipped { records, .. } | What::Repeated { records, .. } => {
-                        records == share
-                    }
-                    _ => false,
-                }
-                &&it.time.0.abs_diff(time.0) <= TOGETHER.0
+                let (What::Skipped { records, .. } | What::Repeated { records, .. }) = it.what
+                else {
+                    return false;
+                };
+                records == share && it.time.0.abs_diff(time.0) <= TOGETHER.0
             });
             let text = match (subject, kind) {
                 (Some(subject), _) => self.sentences.subject(subject),
