@@ -31,8 +31,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// A run may take this many times as long with every guarantee checked as without.
 const CHECKED_GOAL: f64 = 1.5;
 /// How many times as long as the probe with history these rows may take. For searches and large
-/// scripts that counts
-/// with the usual 600 s only, since they ignore the options; 10 is about 1,000 schedules a second.
+/// scripts that counts with the usual 600 s only, since they ignore the options. For a search, 10
+/// is about 1,000 schedules a second.
 const GOALS: [(&str, f64); 7] = [
     (RECORDED, 5.0),
     (BATCHED, 3.5),

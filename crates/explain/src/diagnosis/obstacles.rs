@@ -182,6 +182,7 @@ impl Why<'_> {
 
     /// In order of time.
     pub(super) fn obstacles_in(&self, outages: Vec<(Kind, Outage)>) -> Vec<Arc<Obstacle>> {
+        self.replay(outages.iter().map(|(_, outage)| *outage));
         let each = outages.into_iter().flat_map(|(kind, outage)| self.obstacles_of(kind, outage));
         let mut each: Vec<Obstacle> = each.collect();
         order::sort_by_key(&mut each, |obstacle| obstacle.when);

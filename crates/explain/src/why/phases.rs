@@ -85,11 +85,26 @@ impl Why<'_> {
         Some(Outage { waiter, partition: subject.partition.or_else(first)?, when })
     }
 
+    fn phases_from_trials(&self, outage: Outage) -> Option<&Vec<Phase>> {
+        let all = &self.known_causes()?.outages;
+        Some(&all[all.binary_search_by_key(&outage, |(other, _)| *other).ok()?].1)
+    }
+
+    /// Finds the phases of many outages in one replay, which costs little more than that of one.
+    pub(crate) fn replay(&self, outages: impl Iterator<Item = Outage>) {
+        let mut known = self.reading.phases.lock().expect("no replay has panicked");
+        let is_new =
+            |it: &Outage| !known.contains_key(it) && self.phases_from_trials(*it).is_none();
+        let new = Vec::from_iter(outages.filter(is_new));
+        if !new.is_empty() {
+            known.extend(at_once(Replay::new(self.run, new).phases()));
+        }
+    }
+
     /// One replay serves all subjects of the same time.
     pub(crate) fn phases(&self, outage: Outage) -> Vec<Phase> {
-        let of_harms = self.known_causes().map_or(&[][..], |causes| &causes.outages);
-        if let Ok(index) = of_harms.binary_search_by_key(&outage, |(own, _)| *own) {
-            return of_harms[index].1.clone();
+        if let Some(phases) = self.phases_from_trials(outage) {
+            return phases.clone();
         }
         let mut known = self.reading.phases.lock().expect("no replay has panicked");
         if !known.contains_key(&outage) {

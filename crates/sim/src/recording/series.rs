@@ -255,11 +255,7 @@ impl Series {
     /// Internal: the first instant from `from` on at which the value is at least this.
     #[doc(hidden)]
     pub fn reached(&self, value: i64, from: Time) -> Option<Time> {
-        if self.at(from) >= Some(value) {
-            return Some(from);
-        }
-        let mut later = self.range(self.count_until(from)..self.len());
-        later.find(|(_, at)| *at >= value).map(|(time, _)| time)
+        self.first_above(value - 1, from)
     }
 }
 
