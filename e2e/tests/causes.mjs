@@ -41,7 +41,7 @@ test("an outage's story stands beside the picture, and follows the clock", async
   await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n"));
   const steps = page.locator(`${by("story")} li`);
   await page.locator(by("reason"), { hasText: "request.timeout.ms (30 s)" }).waitFor();
-  for (const [hasText, drawn] of [["the session of broker 1", /session/], ["the former leader", /waits/]]) {
+  for (const [hasText, drawn] of [["the session of broker 1", /session/], ["a dead connection", /waits/]]) {
     await find.buttonOf(steps.filter({ hasText })).click();
     await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
     await page.locator(`${by("flow")} text`, { hasText: drawn }).first().waitFor();
@@ -49,7 +49,7 @@ test("an outage's story stands beside the picture, and follows the clock", async
 });
 
 test("after a normal failover the verdict says to change nothing", async ({ page, url }) => {
-  await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s crash broker 1\nrun 25s\n"));
+  await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s crash broker 1 for 10s\nrun 25s\n"));
   await page.locator(by("change-nothing"), { hasText: "normal failover" }).waitFor();
   await use(page, ui.advise).click();
   await page.locator(by("first-advice"), { hasText: "change nothing" }).waitFor();

@@ -78,10 +78,15 @@ impl Assessment {
         }
         let is_borrowed =
             headline::other_follower_reads(schedule).is_some() || !borrowed(schedule).is_empty();
+        let last_state = LastState::of(run, ledger);
         Assessment {
             headlines: conclusions.iter().map(Headline::of).collect(),
             conclusions,
-            last_state: LastState::of(run, ledger),
+            last_state: if first_kind.is_some() {
+                last_state.without_the_obvious()
+            } else {
+                last_state
+            },
             unfinished: Unfinished::of(run, ledger, &harms),
             notices,
             scope: scope::Scope::new(run, ledger, &harms, first_kind),
@@ -157,6 +162,17 @@ impl Assessment {
         let is_untested = matches!(self.first(), Conclusion::Empty | Conclusion::NotGuaranteed(_));
         self.last_state.is_well()
             && (self.tone() == Tone::Good || is_untested && !self.tone().is_harmful())
+    }
+
+    /// Whether a harm's last state only names faults, and so adds little to the two lines.
+    #[doc(hidden)]
+    pub fn ends_with_only_faults(&self) -> bool {
+        let LastState { copies, unread, .. } = &self.last_state;
+        !self.last_state.is_well()
+            && copies.is_none()
+            && unread.is_none()
+            && self.unfinished.is_none()
+            && self.first_kind().is_some()
     }
 
     /// The notice that is the worst news, if nothing else went wrong.

@@ -93,14 +93,23 @@ impl LastState {
         state
     }
 
+    /// Beside a harm, it goes without saying that a broker which is down is not in sync.
+    pub(super) fn without_the_obvious(mut self) -> LastState {
+        let is_obvious = |copies: &mut Copies| {
+            !copies.is_grave() && copies.missing.iter().all(|it| self.faults.down.contains(it))
+        };
+        self.copies.take_if(is_obvious);
+        self
+    }
+
     pub(crate) fn is_well(&self) -> bool {
         self.roster.is_none()
     }
 
     /// Whether one more failure can take records, or records are gone that somebody wanted.
     pub(crate) fn is_grave(&self) -> bool {
-        let is_short = |it: &Copies| it.shortage != Shortage::OutOfSync || it.minimum.is_some();
-        self.copies.as_ref().is_some_and(is_short) || self.unread.is_some_and(|it| it.is_deleted)
+        self.copies.as_ref().is_some_and(Copies::is_grave)
+            || self.unread.is_some_and(|it| it.is_deleted)
     }
 }
 
@@ -154,6 +163,10 @@ fn replicas_of(partition: &PartitionHistory) -> &[NodeId] {
 }
 
 impl Copies {
+    fn is_grave(&self) -> bool {
+        self.shortage != Shortage::OutOfSync || self.minimum.is_some()
+    }
+
     fn worst(run: &Run, repairs: &[Action]) -> Option<Copies> {
         let history = run.history();
         let changes = ConfigChanges::of(run);

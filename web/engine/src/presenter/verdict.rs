@@ -81,6 +81,8 @@ impl Snapshot<'_> {
             open.filter(|it| it.is_stuck && it.can_lose).map(|_| x.repair_can_lose.into());
         let remarks = done.remarks(self.lang);
         let is_limited = remarks.iter().any(|own| own.kind == RemarkKind::NotSimulated);
+        let can_follow_story = done.assessment.tone() == Tone::Bad
+            || remarks.len() == 1 && done.assessment.ends_with_only_faults();
         let applies =
             |part: &Part| *part != Part::Reads || !done.plan.schedule.consumers.is_empty();
         View::Verdict(Box::new(VerdictView {
@@ -100,7 +102,7 @@ impl Snapshot<'_> {
             shares: self.shares(),
             parts: Part::ALL.into_iter().filter(applies).map(|part| self.part(part)).collect(),
             remarks: remarks.into_iter().map(|own| own.text).chain(warning).collect(),
-            needs_remarks: is_limited || !has_story || done.assessment.tone() != Tone::Bad,
+            needs_remarks: is_limited || !has_story || !can_follow_story,
             run_on: open.map(run_on),
             restarts: done.restarts(self.lang),
             groups: groups::lines(&done.run, &done.ledger, self.lang),
