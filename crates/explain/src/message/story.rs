@@ -93,7 +93,9 @@ impl Story {
     pub fn ending(&self, lang: highwater_words::Lang) -> Vec<String> {
         let lines = if self.further.len() > FURTHER_MAX { 1 } else { self.further.len() };
         let (first, rest) = self.further.split_at(lines);
-        let first = first.iter().map(|it| if it.is_in_steps { it.harm.clone() } else { it.line() });
+        // Beside a worse harm, a time without a leader is only named.
+        let is_named = |it: &Further| it.is_in_steps || it.kind == Kind::Leaderless;
+        let first = first.iter().map(|it| if is_named(it) { it.harm.clone() } else { it.line() });
         let rest = (!rest.is_empty()).then(|| paragraph(rest.iter().map(|it| it.harm.clone())));
         let left_out = (self.left_out > 0)
             .then(|| highwater_words::step(lang).left_out(&count(self.left_out)));

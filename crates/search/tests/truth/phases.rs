@@ -413,9 +413,6 @@ const UNMOVED: &[Exception] = &[
     // With `acks=0`, the outage ends when the starting broker accepts a connection. That doesn't
     // need the registration, for which the chain waits.
     (820114, "zookeeper.session.timeout.ms"),
-    // The request times out and goes to the old leader again, which then stops. The chains look as
-    // they do when the timeout itself brings the news of the new leader.
-    (820430, "request.timeout.ms"),
     // The consumer finds the new leader just after its fetch times out, but also without that.
     (821048, "request.timeout.ms"),
     // The session expires while the leader's smaller ISR is on its way. The controller commits

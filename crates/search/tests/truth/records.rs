@@ -148,8 +148,8 @@ fn green_means_that_all_parts_were_well() {
             })
             && Part::ALL.iter().all(|part| !verdict.assessment.tone_of(*part).is_harmful());
         claims.check("green", tone != Tone::Good || is_well, &verdict.lines());
-        let has_cause =
-            verdict.worst().is_some() || verdict.story().headline.starts_with("At the end, ");
+        let has_cause = verdict.worst().is_some()
+            || verdict.lines().iter().any(|it| it.starts_with("At the end, "));
         claims.check("cause", !tone.is_harmful() || has_cause, &verdict.lines());
     });
 }

@@ -200,6 +200,17 @@ impl Merged {
             && state.is_part_of(next)
             && next.obstacles().all(|wait| state.has(wait) || wait.kind.is_fault())
     }
+
+    /// Whether a client has given its former leader up, only to wait for the new one's ISR.
+    fn turns_to_small_isr(&self, states: &[Phase]) -> bool {
+        let Merged(phase, _, ended) = self;
+        let lacks_replicas =
+            |state: &Phase| state.chain.iter().any(|it| it.kind == WaitKind::MinIsr);
+        matches!(&phase.ending, Ending::Timeout(timer) if timer.kind.is_attempt())
+            && phase.has_new_leader()
+            && phase.seen < *ended
+            && self.sequel(states).0.last().is_some_and(lacks_replicas)
+    }
 }
 
 impl Ending {
@@ -245,8 +256,9 @@ pub(super) fn merged(states: &[Phase]) -> Vec<Phase> {
         }
     }
     for place in 1..phases.len() {
-        if phases[place - 1].reaches_into_next(states) {
-            let ended = phases[place - 1].2;
+        let before = &phases[place - 1];
+        if before.reaches_into_next(states) || before.turns_to_small_isr(states) {
+            let ended = before.2;
             phases[place - 1].0.to = ended;
             phases[place].0.from = ended;
         }

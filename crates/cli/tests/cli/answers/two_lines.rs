@@ -71,7 +71,7 @@ fn a_fixed_bug_has_its_number_and_the_earliest_release() {
         };
         answer.line(2).says(&[issue]);
         let upgrade = format!("Upgrade to Kafka {release} or later");
-        answer.piece(1).says(&[&upgrade, issue]);
+        answer.piece(1).says(&[&format!("to Kafka {release} or later"), issue]);
         // There the upgrade keeps the loss, so the advice against that goes first.
         if ![
             "divergence-after-power-loss",
