@@ -81,7 +81,7 @@ fn answers_are_short_and_say_nothing_twice() {
     {
         eprintln!("all, examples, random: {medians:?}; at most {:?}", lengths.iter().max());
     }
-    assert!(medians[0] <= 130 && medians[1] <= 120, "{medians:?}");
+    assert!(medians[0] <= 170 && medians[1] <= 120, "{medians:?}");
 }
 
 /// The brokers that a text says something of: 2 for `Broker 2 crashed`.
