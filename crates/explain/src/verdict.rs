@@ -161,11 +161,14 @@ impl<'a> Verdict<'a> {
         vec![self.story().headline.clone(), self.story().reason.clone()]
     }
 
-    /// Internal: the same with the remarks, for a place that has no story.
+    /// The same with the remarks that matter, for a place that has no story.
     #[doc(hidden)]
     pub fn answer(&self) -> Vec<String> {
-        let remarks = remarks(&self.why, &self.assessment, &self.sentences);
-        self.in_short().into_iter().chain(remarks.into_iter().map(|own| own.text)).collect()
+        let mut remarks = remarks(&self.why, &self.assessment, &self.sentences);
+ if remarks.len() == 1 && self.assessment.ends_with_only_faults() {
+ remarks.clear();
+ }
+ self.in_short().into_iter().chain(remarks.into_iter().map(|own| own.text)).collect()
     }
 
     /// Those two lines for skipped records, whatever else happened; `None` if no group skipped any.
