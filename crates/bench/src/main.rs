@@ -39,7 +39,7 @@ const GOALS: [(&str, f64); 7] = [
     (CRASHES, 10.0),
     (FOUR_KINDS, 10.0),
     (ODDS, 5.0),
-    (large::ROLL, 20.0),
+    (large::ROLL, 35.0),
     (large::THIRTY_ALONE, 1.0),
 ];
 const USAGE: &str = "options: --seconds N (simulated, 600), --rate N (records a second, 1000), \
