@@ -165,10 +165,10 @@ impl<'a> Verdict<'a> {
     #[doc(hidden)]
     pub fn answer(&self) -> Vec<String> {
         let mut remarks = remarks(&self.why, &self.assessment, &self.sentences);
- if remarks.len() == 1 && self.assessment.ends_with_only_faults() {
- remarks.clear();
- }
- self.in_short().into_iter().chain(remarks.into_iter().map(|own| own.text)).collect()
+        if remarks.len() == 1 && self.assessment.ends_with_only_faults() {
+            remarks.clear();
+        }
+        self.in_short().into_iter().chain(remarks.into_iter().map(|own| own.text)).collect()
     }
 
     /// Those two lines for skipped records, whatever else happened; `None` if no group skipped any.
