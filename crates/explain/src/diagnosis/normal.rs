@@ -35,8 +35,14 @@ impl Why<'_> {
             matches!(obstacle.rule, Rule::OldLeader | Rule::Unreachable | Rule::Unlisted)
                 && obstacle.length() <= SEQUEL
         };
-        let mut obstacles = diagnosis.obstacles.iter();
-        let is_all = obstacles.all(|it| self.normal_wait(it).is_some() || is_brief(it))
+        let obstacles = diagnosis.obstacles.iter();
+        let unusual =
+            Vec::from_iter(obstacles.filter(|it| self.normal_wait(it).is_none() && !is_brief(it)));
+        // A harm is normal only as a whole.
+        if unusual.iter().flat_map(|it| &it.phases).any(|phase| Some(phase.kind) == lead.kind) {
+            return None;
+        }
+        let is_all = unusual.is_empty()
             && diagnosis.assessment.harms.stated().all(|(_, harm)| harm.kind.is_time());
         Some(Normal { wait, is_all })
     }

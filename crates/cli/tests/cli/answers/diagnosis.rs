@@ -208,6 +208,17 @@ fn only_a_transactional_producer_that_is_down_is_told_to_restart() {
 }
 
 #[test]
+fn a_harm_is_not_called_normal_if_a_part_of_it_is_not() {
+    let script = "brokers 1..4
+        topic t replicas=[[2,3,4],[3,4,1]] min.insync.replicas=2
+        producer p rate=6/s
+        at 6s cut broker 4 <-> broker 2 for 45s
+        at 14s power-loss broker 3 for 25s
+        run 70s";
+    ask("advise", script).lacks("normal").piece(1).says(&["the link", "the wait of writes"]);
+}
+
+#[test]
 fn steps_do_not_mislead() {
     why("throttled-return").says(&["70–75.9 s", "check its high watermark again"]);
     why("replaced-broker").says(&["left 3 ISRs", "rejoined 3 ISRs"]);
