@@ -57,10 +57,7 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
         };
         writeln!(out, "{}", Vec::from_iter(shown.iter().map(in_full)).join("\n\n"))?;
     } else if advice.is_empty() {
-        let sentences = Sentences::new(&run, lang);
-        let remarks = remarks(verdict.why(), &verdict.assessment, &sentences);
-        let lines = verdict.in_short().into_iter().chain(remarks.into_iter().map(|it| it.text));
-        writeln!(out, "{}\n", Vec::from_iter(lines).join("\n"))?;
+        writeln!(out, "{}\n", verdict.answer().join("\n"))?;
         summary.iter().try_for_each(|piece| writeln!(out, "  {piece}"))?;
     } else {
         let seed = options.seed.map_or(String::new(), |seed| format!(" --seed {seed}"));
