@@ -12,7 +12,7 @@ use crate::picture::draw::Token;
 use crate::picture::pace::SECOND;
 use crate::picture::sketch::Layer;
 use crate::picture::trips::Trip;
-use crate::picture::{Flow, Motion};
+use crate::picture::{ClusterPicture, Motion};
 use crate::svg::{self, Num};
 use highwater_protocol::{Micros, Time};
 use highwater_sim::Run;
@@ -30,7 +30,7 @@ const TRIPS_MAX: usize = 200;
 /// An SVG document that plays a window of the run, or all of it, in less than a minute. It begins
 /// shortly before the first thing happens.
 pub fn animation(
-    (flow, run): (&Flow, &Run),
+    (flow, run): (&ClusterPicture, &Run),
     window: Option<(Time, Time)>,
     cover: &Cover,
     sheet: Sheet,

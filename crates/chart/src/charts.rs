@@ -16,7 +16,7 @@ use crate::account::Account;
 use crate::frame::Frame;
 use crate::options::Options;
 use crate::pyramid::Cache;
-use crate::scene::Picture;
+use crate::shapes::Chart;
 use highwater_protocol::Time;
 use highwater_sim::{History, Run, Schedule};
 use overlay::Overlay;
@@ -44,7 +44,7 @@ pub struct Ghost<'a> {
     pub headings: [&'a str; 2],
 }
 
-impl Picture {
+impl Chart {
     /// Lays out what `options` ask for, with marks for what `account` has. `schedule` is the one
     /// that `history` was run from: it knows the names. `cache` belongs to the run: keep it for the
     /// next picture of the same run.
@@ -54,7 +54,7 @@ impl Picture {
         account: &Account,
         options: &Options,
         cache: &mut Cache,
-    ) -> Picture {
+    ) -> Chart {
         let mut frame = Frame::new(history, schedule, options, cache);
         frame.account = Some(account);
         frame.lay_out().0
@@ -66,8 +66,8 @@ impl Picture {
         schedule: &Schedule,
         options: &Options,
         cache: &mut Cache,
-    ) -> Picture {
-        Picture::with_account(history, schedule, &Account::default(), options, cache)
+    ) -> Chart {
+        Chart::with_account(history, schedule, &Account::default(), options, cache)
     }
 
     /// Internal: the same with what only some pictures have.
@@ -77,8 +77,8 @@ impl Picture {
         options: &Options,
         cache: &mut Cache,
         extras: Extras,
-    ) -> Picture {
-        Picture::with_overlay(of, options, cache, extras).0
+    ) -> Chart {
+        Chart::with_overlay(of, options, cache, extras).0
     }
 
     /// Internal: the same, and what a page lays over it.
@@ -88,7 +88,7 @@ impl Picture {
         options: &Options,
         cache: &mut Cache,
         extras: Extras,
-    ) -> (Picture, Overlay) {
+    ) -> (Chart, Overlay) {
         let mut frame = Frame::new(run.history(), run.schedule(), options, cache);
         (frame.account, frame.extras) = (Some(account), extras);
         frame.has_overview = extras.is_whole || !options.panels.is_empty();

@@ -9,7 +9,7 @@ use crate::look::{LINE, SMALL};
 use crate::options::{Options, PanelKind};
 use crate::pyramid::{Cache, Pyramid};
 use crate::scale::ValueScale;
-use crate::scene::{Anchor, Class, Panel, Picture, Rect, Shape};
+use crate::shapes::{Anchor, Chart, Class, Panel, Rect, Shape};
 use crate::words::{listed, says};
 use highwater_protocol::{FactId, Micros, Time};
 use highwater_sim::{History, Schedule, Series};
@@ -40,7 +40,7 @@ pub struct SchemeRow<'a> {
     pub latency: Option<(Micros, Micros)>,
 }
 
-impl Picture {
+impl Chart {
     /// Lays out `rows`, which ran under `schedule`, with its actions above them. Of `options` the
     /// width, the language and the id count. `subject` is the partition's name.
     pub fn comparing(
@@ -48,7 +48,7 @@ impl Picture {
         subject: &str,
         schedule: &Schedule,
         options: &Options,
-    ) -> Picture {
+    ) -> Chart {
         let actions = schedule.actions.iter().enumerate();
         let actions = actions.map(|(i, timed)| (timed.at, i as u32, FactId::NONE)).collect();
         let history = History { now: schedule.end, actions, ..History::default() };

@@ -4,7 +4,7 @@
 use crate::look::SMALL;
 use crate::look::text::shortened;
 use crate::picture::sketch::{Pen, rounded};
-use crate::scene::{Anchor, Rect};
+use crate::shapes::{Anchor, Rect};
 use crate::svg::{Escaped, Num, Theme, cluster};
 use highwater_words::Lang;
 

@@ -5,10 +5,10 @@ use crate::account::Account;
 use crate::charts::Extras;
 use crate::frame::Frame;
 use crate::options::Options;
-use crate::picture::Flow;
+use crate::picture::ClusterPicture;
 use crate::picture::parts::Parts;
 use crate::pyramid::Cache;
-use crate::scene::Picture;
+use crate::shapes::Chart;
 use crate::topics::first_partition;
 use highwater_protocol::{Micros, PartitionId, Time};
 use highwater_sim::Run;
@@ -28,7 +28,7 @@ pub struct FigureOptions {
 /// Its methods take the run that it was made of.
 pub struct Figure {
     pub options: FigureOptions,
-    flow: Flow,
+    flow: ClusterPicture,
     account: Account,
 }
 
@@ -37,12 +37,13 @@ impl Figure {
     pub fn new(run: &Run, options: FigureOptions) -> Option<Figure> {
         let FigureOptions { partition, is_whole, parts, language } = options;
         let is_plain = partition.is_none() && parts == Parts::ALL;
-        let is_whole = is_whole.unwrap_or_else(|| is_plain && Flow::has_overview(run));
+        let is_whole = is_whole.unwrap_or_else(|| is_plain && ClusterPicture::has_overview(run));
         let ledger = run.ledger();
         let account = Account::new(run, &ledger);
         let partition = partition.or(account.worst().filter(|_| is_whole));
         let partition = partition.unwrap_or_else(|| first_partition(run.history()));
-        let flow = Flow::showing(run, &ledger, (partition, is_whole), language)?.with_parts(parts);
+        let flow = ClusterPicture::showing(run, &ledger, (partition, is_whole), language)?
+            .with_parts(parts);
         Some(Figure { options, flow, account })
     }
 
@@ -76,7 +77,7 @@ impl Figure {
     }
 
     /// The small chart, with `id` as in [`Options`].
-    pub fn timeline(&self, run: &Run, (width, height): (u32, Option<u32>), id: &str) -> Picture {
+    pub fn timeline(&self, run: &Run, (width, height): (u32, Option<u32>), id: &str) -> Chart {
         let options = Options {
             width,
             height_wanted: height,

@@ -11,7 +11,7 @@ use crate::options::Options;
 use crate::picture::parts::Parts;
 use crate::pyramid::Cache;
 use crate::scale::{TimeAxis, ValueScale, time_label};
-use crate::scene::{Anchor, Class, Item, Picture, Shape};
+use crate::shapes::{Anchor, Chart, Class, Item, Shape};
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Schedule};
 use highwater_words::ChartTexts;
@@ -39,7 +39,7 @@ pub(crate) struct Frame<'a> {
     pub extras: Extras<'a>,
     /// Where lines end: the window's end, or how far the run has come.
     pub end: Time,
-    pub picture: Picture,
+    pub picture: Chart,
     pub overlay: Overlay,
     /// For the series of an earlier run.
     pub earlier: Cache,
@@ -62,7 +62,7 @@ impl<'a> Frame<'a> {
             .partitions
             .get(usize::from(options.partition.0))
             .or_else(|| history.partitions.first());
-        let picture = Picture {
+        let picture = Chart {
             width,
             height: 0.0,
             id: options.id.clone(),

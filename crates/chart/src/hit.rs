@@ -1,6 +1,6 @@
 //! What is at a point of a picture.
 
-use crate::scene::{Item, Picture, Rect, Shape};
+use crate::shapes::{Chart, Item, Rect, Shape};
 
 /// The square of the distance from a point to a line through `points`; a single one is a dot.
 pub(crate) fn distance(points: &[(f64, f64)], x: f64, y: f64) -> f64 {
@@ -25,7 +25,7 @@ fn encloses(outline: &[(f64, f64)], x: f64, y: f64) -> bool {
     crossed.count() % 2 == 1
 }
 
-impl Picture {
+impl Chart {
     /// Farthest that a pointer may be from a line or a sign that it means, in CSS pixels.
     const REACH: f64 = 5.0;
 

@@ -4,7 +4,7 @@
 mod texts;
 
 use crate::charts::content::partitions;
-use crate::scene::{Class, Item, Picture, Rect, Shape};
+use crate::shapes::{Chart, Class, Item, Rect, Shape};
 use crate::words::{BANDS, band_names};
 use highwater_words::Lang;
 use texts::{Mark, SECTIONS, Text};
@@ -57,7 +57,7 @@ pub fn legend(lang: Lang) -> Vec<LegendSection> {
 }
 
 /// The legend of only what these pictures have.
-pub fn legend_of(pictures: &[&Picture], lang: Lang) -> Vec<LegendSection> {
+pub fn legend_of(pictures: &[&Chart], lang: Lang) -> Vec<LegendSection> {
     // A sign is known by its shape too.
     let look = |item: &Item| match item.shape {
         Shape::Glyph(glyph, ..) => Some((item.class, Some(glyph))),

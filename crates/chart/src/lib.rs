@@ -1,18 +1,18 @@
-//! From a run's [`History`](highwater_sim::History) to a [`Picture`], and from a picture to SVG.
+//! From a run's [`History`](highwater_sim::History) to a [`Chart`], and from a picture to SVG.
 //!
-//! [`Picture::with_account`] lays out plain data: rectangles, lines, glyphs and texts, each with a
+//! [`Chart::with_account`] lays out plain data: rectangles, lines, glyphs and texts, each with a
 //! class that says what it means. [`svg::render`] writes them down. The page, `highwater render`,
 //! print and the static fallback of an embed show the same picture.
 //!
 //! ```
-//! use highwater_chart::{Account, Cache, Options, Picture, Theme, svg};
+//! use highwater_chart::{Account, Cache, Options, Chart, Theme, svg};
 //! use highwater_sim::Run;
 //!
 //! fn draw(run: &Run) -> String {
 //!     let (account, options) = (Account::of(run), Options::default());
 //!     let mut cache = Cache::default();
 //!     let picture =
-//!         Picture::with_account(run.history(), run.schedule(), &account, &options, &mut cache);
+//!         Chart::with_account(run.history(), run.schedule(), &account, &options, &mut cache);
 //!     svg::render(&picture, Theme::Auto)
 //! }
 //! ```
@@ -55,7 +55,7 @@ mod program;
 mod pyramid;
 mod readout;
 mod scale;
-mod scene;
+mod shapes;
 mod signs;
 mod slide;
 pub mod svg;
@@ -86,14 +86,14 @@ pub use options::{Options, PanelKind};
 #[doc(hidden)]
 pub use picture::parts::Parts;
 #[doc(hidden)]
-pub use picture::scene::{Caption, Node, Party, Scene, Target};
+pub use picture::rendered::{Caption, Node, Party, RenderedCluster, Target};
 #[doc(hidden)]
 pub use picture::steps::Step;
-pub use picture::{Flow, Motion, Pace, Player};
+pub use picture::{ClusterPicture, Motion, Pace, Player};
 pub use pyramid::Cache;
 pub use readout::{GroupReadout, ProducerReadout, Readout, ReplicaReadout, readout};
 pub use scale::{TimeAxis, ValueScale};
-pub use scene::{Anchor, Class, Glyph, Item, Panel, Picture, Rect, Shape};
+pub use shapes::{Anchor, Chart, Class, Glyph, Item, Panel, Rect, Shape};
 pub use signs::{ActionSign, action_signs, is_recovery};
 pub use slide::slide;
 #[doc(hidden)]
@@ -103,3 +103,9 @@ pub use topics::first_partition;
 pub use words::band_name;
 
 pub use highwater_words::Lang;
+
+/// The released name of [`Chart`].
+pub type Picture = Chart;
+
+/// The released name of [`ClusterPicture`].
+pub type Flow = ClusterPicture;

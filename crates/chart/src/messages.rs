@@ -12,7 +12,7 @@ use crate::frame::Frame;
 use crate::hit::distance;
 use crate::options::Options;
 use crate::pyramid::Cache;
-use crate::scene::Picture;
+use crate::shapes::Chart;
 use drawing::Drawing;
 use highwater_protocol::{FactId, NodeId, PartitionId, Time};
 use highwater_sim::{Fact, Mail, Node, Run};
@@ -41,7 +41,7 @@ pub struct Selection<'a> {
 /// A picture of messages, and where to point in it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SpaceTime {
-    pub picture: Picture,
+    pub picture: Chart,
     /// What can be pointed at, in the order of drawing.
     pub marks: Vec<Mark>,
 }

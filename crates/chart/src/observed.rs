@@ -4,7 +4,7 @@ use crate::account::Account;
 use crate::frame::Frame;
 use crate::options::Options;
 use crate::pyramid::Cache;
-use crate::scene::Picture;
+use crate::shapes::Chart;
 use highwater_protocol::Time;
 use highwater_sim::ledger::{Availability, Interval};
 use highwater_sim::{History, Schedule};
@@ -21,14 +21,14 @@ pub struct Observed<'a> {
     pub date: &'a dyn Fn(u64) -> String,
 }
 
-impl Picture {
+impl Chart {
     /// Lays out what is known of a real cluster. `schedule` has the topics' names and the actions.
     pub fn observed(
         history: &History,
         schedule: &Schedule,
         observed: &Observed,
         options: &Options,
-    ) -> Picture {
+    ) -> Chart {
         let window = options.window.unwrap_or((Time::ZERO, history.now));
         let account = Account::observed(history, observed, window);
         let mut cache = Cache::default();

@@ -25,7 +25,7 @@ pub enum PanelKind {
     /// The members and coordinators of the groups that read the partition, and transactions.
     Groups,
     Producers,
-    /// Several schemes side by side: a row each. Only in [`Picture::comparing`](crate::Picture).
+    /// Several schemes side by side: a row each. Only in [`Chart::comparing`](crate::Chart).
     Schemes,
     /// Messages between nodes: a row a node. Only in [`SpaceTime`](crate::SpaceTime).
     Messages,

@@ -18,7 +18,7 @@ pub(crate) mod moments;
 mod nodes;
 pub(crate) mod pace;
 pub(crate) mod parts;
-pub(crate) mod scene;
+pub(crate) mod rendered;
 pub(crate) mod sketch;
 pub(crate) mod steps;
 pub(crate) mod trips;
@@ -39,7 +39,7 @@ use moments::Moment;
 use parts::{Part, Parts};
 
 /// What is needed to draw a partition at any instant. Its methods take the run that it was made of.
-pub struct Flow {
+pub struct ClusterPicture {
     pub(crate) partition: PartitionId,
     lang: Lang,
     parts: Parts,
@@ -54,10 +54,15 @@ pub struct Flow {
     pub(crate) moments: Vec<Moment>,
 }
 
-impl Flow {
+impl ClusterPicture {
     /// `None` if the run has no such partition.
-    pub fn new(run: &Run, ledger: &Ledger, partition: PartitionId, lang: Lang) -> Option<Flow> {
-        Flow::showing(run, ledger, (partition, false), lang)
+    pub fn new(
+        run: &Run,
+        ledger: &Ledger,
+        partition: PartitionId,
+        lang: Lang,
+    ) -> Option<ClusterPicture> {
+        ClusterPicture::showing(run, ledger, (partition, false), lang)
     }
 
     /// Internal: the same, or the whole cluster with that partition marked.
@@ -67,11 +72,11 @@ impl Flow {
         ledger: &Ledger,
         (partition, is_whole): (PartitionId, bool),
         lang: Lang,
-    ) -> Option<Flow> {
+    ) -> Option<ClusterPicture> {
         let own = run.history().partition(partition)?;
         let (form, shown) = Form::choose(run, ledger, partition, is_whole);
         let has_several = shown.len() > 1 || matches!(form, Form::Grid(_));
-        let mut flow = Flow {
+        let mut flow = ClusterPicture {
             partition,
             lang,
             parts: Parts::ALL,
@@ -91,7 +96,7 @@ impl Flow {
     /// Internal: the same with only some of its parts.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_parts(mut self, parts: Parts) -> Flow {
+    pub fn with_parts(mut self, parts: Parts) -> ClusterPicture {
         self.moments.retain(|moment| parts.has(moment.part));
         self.parts = parts;
         self.logs[0].traffic.has_heartbeats = self.has_heartbeats();
@@ -108,8 +113,8 @@ impl Flow {
     /// Internal: the same with or without buttons, such as "Crash".
     #[doc(hidden)]
     #[must_use]
-    pub fn with_controls(self, has_controls: bool) -> Flow {
-        Flow { has_controls, ..self }
+    pub fn with_controls(self, has_controls: bool) -> ClusterPicture {
+        ClusterPicture { has_controls, ..self }
     }
 
     /// Internal: whether a run has several partitions, beside those of Kafka's own topics.
@@ -121,7 +126,7 @@ impl Flow {
     /// Internal: whether the picture of the whole cluster differs from that of one partition.
     #[doc(hidden)]
     pub fn has_overview(run: &Run) -> bool {
-        Flow::has_several(run) || facts::is_about_clients(run)
+        ClusterPicture::has_several(run) || facts::is_about_clients(run)
     }
 
     /// Internal: the instant of a window that shows most by itself: the last loss, else the middle

@@ -6,7 +6,7 @@ pub use groups::GroupReadout;
 pub(crate) use groups::groups_at;
 
 use crate::charts::content::segments::{band, first_gain};
-use crate::scene::Class;
+use crate::shapes::Class;
 use highwater_protocol::{LeaderEpoch, NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::{History, PartitionHistory, ReplicaHistory, ReplicaState, Series};
 

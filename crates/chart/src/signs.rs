@@ -1,7 +1,7 @@
 //! A sign for each action, for programs that draw a time line of their own.
 
 use crate::scale::TimeAxis;
-use crate::scene::{Class, Glyph};
+use crate::shapes::{Class, Glyph};
 use highwater_protocol::Time;
 use highwater_sim::{Action, ActionKind, ActionTarget, History, Schedule};
 

@@ -4,9 +4,9 @@ use crate::Extras;
 use crate::account::Account;
 use crate::cover::{Cover, HEIGHT, MARGIN, Sheet, WIDTH};
 use crate::options::Options;
-use crate::picture::{Flow, Motion};
+use crate::picture::{ClusterPicture, Motion};
 use crate::pyramid::Cache;
-use crate::scene::Picture;
+use crate::shapes::Chart;
 use crate::svg::{self, Num};
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::Run;
@@ -36,7 +36,9 @@ pub fn slide_with(
     extras: Extras,
 ) -> String {
     let (mut heading, mut bottom) = cover.heading();
-    if let Some(flow) = Flow::showing(run, &run.ledger(), (partition, is_whole), sheet.language) {
+    if let Some(flow) =
+        ClusterPicture::showing(run, &run.ledger(), (partition, is_whole), sheet.language)
+    {
         let room = HEIGHT - bottom;
         let layout = flow.sheet_layout(
             run,
@@ -64,7 +66,7 @@ pub fn slide_with(
         ..Options::default()
     };
     let extras = Extras { fits: true, ..extras };
-    let picture = Picture::with_extras((run, account), &options, &mut Cache::default(), extras);
+    let picture = Chart::with_extras((run, account), &options, &mut Cache::default(), extras);
 
     let charts = svg::render(&picture, sheet.theme());
     let place = format!("translate({} {})", Num(left), Num(top));

@@ -7,7 +7,7 @@ mod still;
 mod style;
 
 use crate::look::SMALL;
-use crate::scene::{Anchor, Item, Picture, Shape};
+use crate::shapes::{Anchor, Chart, Item, Shape};
 use attributes::Attributes;
 use highwater_words::Lang;
 use std::fmt::Write;
@@ -30,16 +30,16 @@ pub enum Theme {
 }
 
 /// Writes a picture as an SVG document that stands alone: file, `<img>`, or inline in a page.
-pub fn render(picture: &Picture, theme: Theme) -> String {
+pub fn render(picture: &Chart, theme: Theme) -> String {
     document(picture, theme, None)
 }
 
 /// Writes the same under a heading, for where a picture goes without its page.
-pub fn render_under(heading: &Heading, picture: &Picture, theme: Theme) -> String {
+pub fn render_under(heading: &Heading, picture: &Chart, theme: Theme) -> String {
     document(picture, theme, Some(heading))
 }
 
-fn document(picture: &Picture, theme: Theme, heading: Option<&Heading>) -> String {
+fn document(picture: &Chart, theme: Theme, heading: Option<&Heading>) -> String {
     let mut out = String::with_capacity(64 * 1024);
     let above = heading.map_or(0.0, |it| it.height(picture.width));
     let (width, height) = (Num(picture.width), Num(picture.height + above));
@@ -100,7 +100,7 @@ pub fn parts(id: &str, parts: &[Vec<Item>], (width, height): (f64, f64)) -> (Str
 }
 
 /// The picture's own id, or one made from what it shows: two pictures of a page do not share it.
-fn id_of(picture: &Picture) -> String {
+fn id_of(picture: &Chart) -> String {
     if !picture.id.is_empty() {
         return picture.id.clone();
     }

@@ -1,6 +1,6 @@
 //! The texts of a picture.
 
-use crate::scene::Class;
+use crate::shapes::Class;
 use highwater_words::{ChartTexts, Lang, LegendTexts};
 use std::fmt::Display;
 

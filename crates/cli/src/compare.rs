@@ -3,7 +3,7 @@
 use crate::arguments::Compare;
 use crate::failure::Failure;
 use crate::{Answer, json, render, run, source};
-use highwater_chart::{Options, Picture, SchemeRow, svg};
+use highwater_chart::{Chart, Options, SchemeRow, svg};
 use highwater_compare::{Comparison, table};
 use highwater_report::ComparisonReport;
 use highwater_scenario::Lang;
@@ -39,7 +39,7 @@ fn comparison(options: &Compare, run: &Run) -> Result<Comparison, Failure> {
     })
 }
 
-fn draw(comparison: &Comparison, schedule: &Schedule, options: &Options, lang: Lang) -> Picture {
+fn draw(comparison: &Comparison, schedule: &Schedule, options: &Options, lang: Lang) -> Chart {
     let rows = comparison.rows.iter().map(|row| SchemeRow {
         name: row.scheme.name(lang),
         produced: row.figures.produced,
@@ -49,5 +49,5 @@ fn draw(comparison: &Comparison, schedule: &Schedule, options: &Options, lang: L
         latency: row.figures.latency_p50.zip(row.figures.latency_p99),
     });
     let rows: Vec<SchemeRow<'_>> = rows.collect();
-    Picture::comparing(&rows, &comparison.partition, schedule, options)
+    Chart::comparing(&rows, &comparison.partition, schedule, options)
 }

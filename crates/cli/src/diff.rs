@@ -7,7 +7,7 @@ use crate::run::{self, Ran};
 use crate::source::{self, Source};
 use crate::{Answer, json, pictures, render, table};
 use clap::Args;
-use highwater_chart::{Account, Cache, Extras, Ghost, Options, Picture, svg};
+use highwater_chart::{Account, Cache, Chart, Extras, Ghost, Options, svg};
 use highwater_explain::contrast::{Contrast, Row, Side};
 use highwater_report::diff::DiffReport;
 use highwater_scenario::Lang;
@@ -98,7 +98,7 @@ fn draw(options: &Arguments, run: &Run, earlier: &Earlier, lang: Lang) -> Result
     let partition = account.worst().filter(|_| options.partition.is_none()).unwrap_or(named);
     let picture = Options { partition, language: lang, ..Options::default() };
     let extras = Extras { ghost: Some(earlier.ghost()), ..Extras::default() };
-    let picture = Picture::with_extras((run, &account), &picture, &mut Cache::default(), extras);
+    let picture = Chart::with_extras((run, &account), &picture, &mut Cache::default(), extras);
     let title = highwater_words::diff(lang).title.to_owned();
     let heading = svg::Heading { title, sentence: earlier.contrast.in_one_line(lang) };
     Ok(svg::render_under(&heading, &picture, options.theme.into()))

@@ -20,7 +20,7 @@ use blocks::{Block, Skipped};
 use document::Document;
 use element::{Element, Mistake};
 use gallery::{Found, Gallery};
-use highwater_chart::{Account, Cache, Extras, Options, Picture, first_partition, svg};
+use highwater_chart::{Account, Cache, Chart, Extras, Options, first_partition, svg};
 use highwater_explain::Verdict;
 use highwater_explain::message::figures::count;
 use highwater_report::Report;
@@ -252,7 +252,7 @@ fn charts(plan: &Plan, run: &Run, width: u32, language: Lang) -> (String, String
     let options = Options { width, partition, language, ..Options::default() };
     let (account, mut cache) = (Account::of(run), Cache::default());
     let extras = Extras { is_whole: true, ..Extras::default() };
-    let picture = Picture::with_extras((run, &account), &options, &mut cache, extras);
+    let picture = Chart::with_extras((run, &account), &options, &mut cache, extras);
     let sentence = Verdict::of(plan, run, language).assessment.first_line(language);
     (svg::render(&picture, svg::Theme::Auto), sentence)
 }

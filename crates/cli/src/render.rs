@@ -8,7 +8,8 @@ use crate::failure::Failure;
 use crate::source::Source;
 use crate::{Answer, files, incident, pictures, run, source};
 use highwater_chart::{
-    Account, Cache, Extras, Flow, Options, Picture, Selection, SpaceTime, first_partition, svg,
+    Account, Cache, Chart, ClusterPicture, Extras, Options, Selection, SpaceTime, first_partition,
+    svg,
 };
 use highwater_explain::message::figures::count;
 use highwater_protocol::{PartitionId, Time};
@@ -40,10 +41,10 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
         language: lang,
         ..Options::default()
     };
-    let written = |picture: Picture| {
+    let written = |picture: Chart| {
         let drawing = svg::render(&picture, options.theme.into());
         let is_usual = picture_options.partition == first_partition(run.history())
-            && (options.partition.is_empty() || !Flow::has_several(run))
+            && (options.partition.is_empty() || !ClusterPicture::has_several(run))
             && picture_options.window.is_none()
             && options.seed.is_none()
             && earlier.is_none()
@@ -62,7 +63,7 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
         View::Charts => {
             let (account, cache) = (Account::of(run), &mut Cache::default());
             let extras = Extras { is_whole: options.partition.is_empty(), ..extras };
-            written(Picture::with_extras((run, &account), &picture_options, cache, extras))
+            written(Chart::with_extras((run, &account), &picture_options, cache, extras))
         }
         View::Cluster => cluster(options, run, &picture_options)?,
         View::Slide | View::Animation => {
@@ -91,11 +92,15 @@ fn check_options(options: &Render) -> Result<(), Failure> {
 }
 
 fn cluster(asked: &Render, run: &Run, options: &Options) -> Result<String, Failure> {
-    let is_whole = asked.all_partitions || asked.partition.is_empty() && Flow::has_overview(run);
-    let flow = Flow::showing(run, &run.ledger(), (options.partition, is_whole), options.language)
-        .ok_or_else(|| {
-        Failure::new("the run has no partition to draw", "add a topic to the script")
-    })?;
+    let is_whole =
+        asked.all_partitions || asked.partition.is_empty() && ClusterPicture::has_overview(run);
+    let flow = ClusterPicture::showing(
+        run,
+        &run.ledger(),
+        (options.partition, is_whole),
+        options.language,
+    )
+    .ok_or_else(|| Failure::new("the run has no partition to draw", "add a topic to the script"))?;
     let time = asked.at.unwrap_or(flow.telling(options.window.unwrap_or((Time::ZERO, run.now()))));
     if time > run.now() {
         return Err(run::beyond_end(time, run.now()));
@@ -121,7 +126,7 @@ fn messages(
     options: &Options,
     partitions: &[PartitionId],
     routine: bool,
-) -> Result<Picture, Failure> {
+) -> Result<Chart, Failure> {
     let most = SpaceTime::MESSAGES_MAX;
     let (messages, drawn) = SpaceTime::new(run, Selection { partitions, routine, most }, options);
     drawn.map(|drawn| drawn.picture).ok_or_else(|| {

@@ -9,7 +9,7 @@ use crate::history::risks::total;
 use crate::history::states::State;
 use crate::history::{Incident, Span};
 use crate::time::{self, DAY, Millis, SECOND};
-use highwater_chart::{Observed, Options, PanelKind, Picture};
+use highwater_chart::{Chart, Observed, Options, PanelKind};
 use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{
@@ -112,7 +112,7 @@ impl Charts<'_> {
 
     /// The charts with the replicas of this partition, or of the worst. `None` if it isn't known.
     /// `options.partition` doesn't count.
-    pub fn picture(&self, partition: Option<&str>, options: &Options) -> Option<Picture> {
+    pub fn picture(&self, partition: Option<&str>, options: &Options) -> Option<Chart> {
         let (shown, chosen) = self.shown(partition)?;
         let (mut history, mut schedule) = self.stage()?;
         let date = |day: u64| time::date(self.zero + day as Millis * DAY);
@@ -140,7 +140,7 @@ impl Charts<'_> {
             options.panels = PanelKind::suited(&history);
             options.panels.retain(|it| !matches!(it, PanelKind::Leaders | PanelKind::LeaderCount));
         }
-        Some(Picture::observed(&history, &schedule, &observed, &options))
+        Some(Chart::observed(&history, &schedule, &observed, &options))
     }
 
     /// The partitions of a picture in the order of their ids, and the name of the chosen one.

@@ -10,8 +10,8 @@ use crate::options::{
 use crate::refusal::Refusal;
 use crate::{argument, released, to_js};
 use highwater_chart::{
-    Account, Cache, Extras, Figure, Flow, Ghost, Options, Parts, Picture, Selection, SpaceTime,
-    Theme, first_partition, readout, svg,
+    Account, Cache, Chart, ClusterPicture, Extras, Figure, Ghost, Options, Parts, Selection,
+    SpaceTime, Theme, first_partition, readout, svg,
 };
 use highwater_explain::Verdict;
 use highwater_explain::causes::Causes;
@@ -41,7 +41,7 @@ pub struct Simulation {
     /// For the pictures, with how far the run had come when it was made.
     account: Option<(u64, Time, Account)>,
     /// Likewise for the cluster of one partition in one language.
-    flow: Option<((Reached, Shown, Lang), Flow)>,
+    flow: Option<((Reached, Shown, Lang), ClusterPicture)>,
     /// Likewise for the verdict.
     causes: Cell<Option<(Reached, Arc<Causes>)>>,
     /// An earlier run for the charts, and the headings of both.
@@ -163,7 +163,7 @@ impl Simulation {
         });
         let extras = Extras { has_clock, ghost, is_whole: charts_all, ..Extras::default() };
         let picture =
-            Picture::with_extras((&self.run, account), &picture_options, &mut self.cache, extras);
+            Chart::with_extras((&self.run, account), &picture_options, &mut self.cache, extras);
         let drawn = svg::render(&picture, theme);
         Ok(if is_for_element { released::with_colours_of_logs(&drawn) } else { drawn })
     }
@@ -186,8 +186,9 @@ impl Simulation {
         let (shown, lang) = ((options.partition, is_whole), options.language);
         let of = ((run.events(), run.now()), (shown, parts), lang);
         let known = self.flow.take().filter(|(known, _)| *known == of).map(|(_, flow)| flow);
-        let flow = known
-            .or_else(|| Some(Flow::showing(run, &run.ledger(), shown, lang)?.with_parts(parts)));
+        let flow = known.or_else(|| {
+            Some(ClusterPicture::showing(run, &run.ledger(), shown, lang)?.with_parts(parts))
+        });
         let flow = flow.ok_or_else(|| Refusal::option("the run has no partition to draw"))?;
         Ok(svg::cluster((&self.flow.insert((of, flow)).1, run), time, options, theme))
     }

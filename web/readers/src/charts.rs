@@ -1,7 +1,7 @@
 //! The charts of a cluster's logs. They take the same messages and queries as those of a run.
 
 use crate::fragment;
-use highwater_chart::{Options, Picture, time_of_day};
+use highwater_chart::{Chart, Options, time_of_day};
 use highwater_incident::Incident;
 use highwater_protocol::{Micros, PartitionId, Time};
 use highwater_web_messages::msg::{Msg, SPEED_ONE, Step};
@@ -25,7 +25,7 @@ pub struct Charted {
     /// `None` for the whole.
     window: Option<Span>,
     time: Time,
-    drawn: Option<((String, Span, Size), Picture, Drawing)>,
+    drawn: Option<((String, Span, Size), Chart, Drawing)>,
     /// Each query with its number and its last answer.
     watched: Vec<(u32, Query, Option<View>)>,
     handled: u32,
@@ -159,7 +159,7 @@ impl Charted {
         }))
     }
 
-    fn draw(&mut self, size: Size) -> Option<(&Picture, &Drawing)> {
+    fn draw(&mut self, size: Size) -> Option<(&Chart, &Drawing)> {
         let wanted = (self.partition.clone(), self.window(), size);
         if size.0 > 0 && self.drawn.as_ref().is_none_or(|(subject, ..)| *subject != wanted) {
             let (id, window, charts) =

@@ -36,14 +36,19 @@ fn check(root: &Path, offers: bool) -> Result<Vec<String>> {
         let name = list?.file_name().to_string_lossy().replace(".txt", "");
         problems.extend((!packages.contains(&name)).then(|| format!("{name}: the crate is gone")));
     }
+    let mut all = Vec::new();
     for package in packages {
-        let (name, list) = (package.replace('-', "_"), folder.join(format!("{package}.txt")));
-        let today = items::of(&root.join(format!("{TARGET}/doc/{name}.json")), &name)?;
+        let name = package.replace('-', "_");
+        all.push((items::of(&root.join(format!("{TARGET}/doc/{name}.json")), &name)?, package));
+    }
+    for (today, package) in &all {
+        let list = folder.join(format!("{package}.txt"));
+        let aliases = aliases(&all, package);
         let text = if list.exists() { fs::read_to_string(&list)? } else { String::new() };
-        let listed: BTreeSet<String> = text.lines().map(str::to_owned).collect();
-        let gone = listed.difference(&today);
+        let listed: BTreeSet<String> = text.lines().map(|it| renamed(it, &aliases)).collect();
+        let gone = listed.difference(today);
         problems.extend(gone.map(|item| format!("{package}: gone or changed: {item}")));
-        if offers && listed.is_subset(&today) {
+        if offers && listed.is_subset(today) {
             fs::write(list, today.iter().flat_map(|item| [item, "\n"]).collect::<String>())?;
         } else {
             let new = today.difference(&listed);
@@ -51,6 +56,34 @@ fn check(root: &Path, offers: bool) -> Result<Vec<String>> {
         }
     }
     Ok(problems)
+}
+
+/// Each alias and its type, as the list of `package` spells them.
+fn aliases(all: &[(BTreeSet<String>, String)], package: &str) -> Vec<(String, String)> {
+    let mut aliases = Vec::new();
+    for (items, owner) in all {
+        let path = if owner == package { String::new() } else { owner.replace('-', "_") + "::" };
+        let own = items.iter().filter_map(|it| it.strip_prefix("pub type ")?.split_once(" = "));
+        let own = own.filter(|(_, new)| items.contains(&format!("pub struct {new}")));
+        aliases.extend(own.map(|(old, new)| (format!("{path}{old}"), format!("{path}{new}"))));
+    }
+    aliases
+}
+
+/// A listed item with today's names. A struct may be renamed if its old name stays as an alias.
+fn renamed(item: &str, aliases: &[(String, String)]) -> String {
+    if item.starts_with("pub type ") {
+        return item.to_owned();
+    }
+    let is_name = |c: char| c.is_alphanumeric() || "_:".contains(c);
+    let rename = |piece: &str| {
+        let new = aliases.iter().find_map(|(old, new)| {
+            let rest = piece.strip_prefix(old)?;
+            (rest.starts_with("::") || !rest.starts_with(is_name)).then(|| format!("{new}{rest}"))
+        });
+        new.unwrap_or_else(|| piece.to_owned())
+    };
+    item.split_inclusive(|c| !is_name(c)).map(rename).collect()
 }
 
 /// Has rustdoc write the JSON of each library that programs may use, and returns their packages.

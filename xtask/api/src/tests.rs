@@ -30,6 +30,9 @@ fn a_break_fails_even_if_new_items_are_offered() {
         let found = problems(old, new, true);
         assert!(found.contains(&format!("gone or changed: {item}")), "{new}: {found}");
     }
+    assert!(problems("struct Handle", "struct Grip", false).contains("gone or changed"));
+    let alias = problems("struct Handle", "type Handle = Grip;\npub struct Grip", false);
+    assert_eq!(alias, "a: new: pub type Handle = Grip");
     assert_eq!(problems("count", "number", false), "");
     assert_eq!(problems("pub fn", "#[doc(hidden)] pub fn help() {}\npub fn", false), "");
     assert_eq!(problems("b: u8", "b: u8, pub c: u8", false), "a: new: pub Options::c: u8");

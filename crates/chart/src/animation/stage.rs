@@ -9,9 +9,9 @@ use crate::picture::draw::Drawing;
 use crate::picture::layout::Layout;
 use crate::picture::pace::SECOND;
 use crate::picture::sketch::{Layer, Pen, path, rounded};
-use crate::picture::{Flow, Motion};
+use crate::picture::{ClusterPicture, Motion};
 use crate::pyramid::Cache;
-use crate::scene::{Anchor, Picture, Rect};
+use crate::shapes::{Anchor, Chart, Rect};
 use crate::svg::Num;
 use highwater_protocol::Time;
 use highwater_sim::Run;
@@ -59,16 +59,16 @@ pub(super) fn heading(cover: &Cover) -> (String, f64) {
 
 /// Its places count from the cluster's upper left corner.
 pub(super) struct Stage<'a> {
-    pub flow: &'a Flow,
+    pub flow: &'a ClusterPicture,
     run: &'a Run,
     layout: Layout,
-    pub charts: Picture,
+    pub charts: Chart,
     pub charts_top: f64,
 }
 
 impl<'a> Stage<'a> {
     pub fn new(
-        (flow, run): (&'a Flow, &'a Run),
+        (flow, run): (&'a ClusterPicture, &'a Run),
         window: Option<(Time, Time)>,
         top: f64,
         language: Lang,
@@ -89,7 +89,7 @@ impl<'a> Stage<'a> {
         let extras =
             Extras { has_clock: true, fits: true, is_whole: flow.is_whole(), ..Extras::default() };
         let charts =
-            Picture::with_extras((run, &Account::of(run)), &options, &mut Cache::default(), extras);
+            Chart::with_extras((run, &Account::of(run)), &options, &mut Cache::default(), extras);
         Stage { flow, run, layout, charts, charts_top }
     }
 

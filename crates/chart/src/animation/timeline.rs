@@ -1,7 +1,7 @@
 //! Which instant of the run an animation shows when: the first fault at once, the turning points
 //! slowly, one record after them in slow motion, and the rest as fast as it must be.
 
-use crate::picture::Flow;
+use crate::picture::ClusterPicture;
 use crate::picture::moments::Gravity;
 use crate::picture::pace::{Pace, Reason, SECOND, Slow, next_change};
 use highwater_protocol::{Micros, Time};
@@ -40,7 +40,7 @@ pub(super) struct Timeline {
 }
 
 impl Timeline {
-    pub fn new(flow: &Flow, run: &Run, (start, end): (Time, Time)) -> Timeline {
+    pub fn new(flow: &ClusterPicture, run: &Run, (start, end): (Time, Time)) -> Timeline {
         let first = |least: Gravity| {
             let mut all = flow.moments.iter().filter(|it| it.gravity >= least).map(|it| it.time);
             all.find(|time| (start..=end).contains(time))
@@ -120,7 +120,7 @@ fn legs(slows: &[Slow], (mut from, end): (Time, Time), most: Wall) -> Vec<Leg> {
     all
 }
 
-fn slows(flow: &Flow, run: &Run, (from, to): (Time, Time)) -> Vec<Slow> {
+fn slows(flow: &ClusterPicture, run: &Run, (from, to): (Time, Time)) -> Vec<Slow> {
     let mut turns: Vec<(Time, Gravity)> = Vec::new();
     for moment in flow.moments.iter().filter(|it| (from..=to).contains(&it.time)) {
         match turns.last_mut() {

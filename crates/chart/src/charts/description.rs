@@ -5,7 +5,7 @@ use crate::frame::Frame;
 use crate::program::commits;
 use crate::readout::{groups_at, leaderships};
 use crate::scale::time_label;
-use crate::scene::{Class, Shape};
+use crate::shapes::{Class, Shape};
 use crate::words::{listed, says};
 use highwater_protocol::{NodeId, PartitionId, Time, order};
 use highwater_words::{count as thousands, texts};

@@ -11,7 +11,7 @@ pub(super) mod titles;
 
 use super::model::{Plot, Row};
 use crate::frame::Frame;
-use crate::scene::{Anchor, Class, Rect, Shape};
+use crate::shapes::{Anchor, Class, Rect, Shape};
 use highwater_sim::ledger::Interval;
 
 /// From the time axis to the names on both sides of it.

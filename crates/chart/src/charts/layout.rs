@@ -8,7 +8,7 @@ use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
 use crate::look::text::text_width;
 use crate::look::{CHART_GAP, LANE, LANE_TIGHT, LINE, SMALL};
 use crate::options::PanelKind;
-use crate::scene::{Class, Panel, Picture, Rect, Shape};
+use crate::shapes::{Chart, Class, Panel, Rect, Shape};
 use highwater_words::count;
 
 /// Each step, and the height that a plot must get for it to be enough.
@@ -27,7 +27,7 @@ const STEPS: [(Squeeze, f64); 9] = [
 const MARGIN_FROM: f64 = 480.0;
 
 impl Frame<'_> {
-    pub(crate) fn lay_out(mut self) -> (Picture, Overlay) {
+    pub(crate) fn lay_out(mut self) -> (Chart, Overlay) {
         let content = Content::new(&mut self);
         let (rows, squeeze, plot) = self.fit(&content);
         let is_low = squeeze >= Squeeze::Low;

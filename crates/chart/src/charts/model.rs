@@ -6,7 +6,7 @@ use crate::look::Tone;
 use crate::names::Names;
 use crate::options::PanelKind;
 use crate::pyramid::SeriesKey;
-use crate::scene::Class;
+use crate::shapes::Class;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::ledger::Interval;
 use highwater_sim::{PartitionHistory, Series};

@@ -5,7 +5,7 @@ use super::zoom::Zoom;
 use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::options::PanelKind;
-use crate::scene::{Class, Item, Picture, Rect, Shape};
+use crate::shapes::{Chart, Class, Item, Rect, Shape};
 use crate::words::listed;
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::{History, Run};
@@ -87,8 +87,8 @@ impl Value {
     }
 }
 
-impl Picture {
-    /// Vertical position of the line of the time axis; its ends are those of [`Picture::axis`].
+impl Chart {
+    /// Vertical position of the line of the time axis; its ends are those of [`Chart::axis`].
     /// They don't move when the window does.
     pub fn axis_y(&self) -> f64 {
         match self.items.iter().find(|item| item.class == Class::Axis).map(|item| &item.shape) {

@@ -7,7 +7,7 @@ use super::model::{Line, Plot, Row, Subject, Title, split};
 use crate::frame::Frame;
 use crate::picture::parts::{Part, Parts};
 use crate::pyramid::SeriesKey;
-use crate::scene::{Class, Picture};
+use crate::shapes::{Chart, Class};
 use highwater_words::count;
 
 /// The height of the plot of offsets, if the chart is given none; and the least.
@@ -16,7 +16,7 @@ const PLOT: (f64, f64) = (72.0, 48.0);
 const BUTTON: (f64, f64) = (52.0, 34.0);
 
 impl Frame<'_> {
-    pub(crate) fn timeline(mut self, parts: Parts) -> Picture {
+    pub(crate) fn timeline(mut self, parts: Parts) -> Chart {
         self.parts = Some(parts);
         let mut plots = Content::new(&mut self).plots;
         let Some(plot) = plots.first_mut() else { return self.lay_out().0 };

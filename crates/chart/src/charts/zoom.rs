@@ -2,7 +2,7 @@
 
 use crate::account::Records;
 use crate::frame::Frame;
-use crate::scene::Rect;
+use crate::shapes::Rect;
 use highwater_protocol::Time;
 use highwater_sim::PartitionHistory;
 use highwater_sim::ledger::Interval;

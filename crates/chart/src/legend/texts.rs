@@ -1,7 +1,7 @@
 //! What every mark means.
 
 use crate::account::health::Health;
-use crate::scene::{Class, Glyph};
+use crate::shapes::{Class, Glyph};
 use highwater_words::LegendTexts;
 
 pub(super) type Text = fn(&LegendTexts) -> &'static str;

@@ -7,7 +7,7 @@ use super::subject::Subject;
 use super::{Mark, Traffic};
 use crate::frame::Frame;
 use crate::look::text::text_width;
-use crate::scene::{Anchor, Class, Glyph, Rect, Shape};
+use crate::shapes::{Anchor, Class, Glyph, Rect, Shape};
 use crate::words::listed;
 use highwater_protocol::{FactId, NodeId, PartitionId, Time};
 use highwater_sim::{Mail, MailFate};

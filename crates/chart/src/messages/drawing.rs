@@ -12,7 +12,7 @@ use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
 use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::options::PanelKind;
-use crate::scene::{Anchor, Class, Glyph, Panel, Rect, Shape};
+use crate::shapes::{Anchor, Class, Glyph, Panel, Rect, Shape};
 use crate::words::says;
 use highwater_protocol::{FactId, NodeId, order};
 use highwater_sim::{Fact, MailFate, Node, PartitionHistory};

@@ -3,7 +3,7 @@
 use super::caption::registered;
 use super::subject::Subject;
 use crate::names::Names;
-use crate::scene::Class;
+use crate::shapes::Class;
 use highwater_protocol::{ErrorCode, Event, FactId};
 use highwater_sim::{Fact, TraceEvent, WorldEvent};
 use highwater_words::ChartTexts;

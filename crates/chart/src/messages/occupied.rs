@@ -1,6 +1,6 @@
 //! The room that the labels of arrows and dots have taken.
 
-use crate::scene::Rect;
+use crate::shapes::Rect;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Occupied {

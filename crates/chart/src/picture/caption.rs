@@ -1,12 +1,12 @@
 //! The line above the picture: what is happening, and how fast the clock goes.
 
-use super::Flow;
+use super::ClusterPicture;
 
 use super::moments::Gravity;
 
 use super::pace::{Motion, Reason, SECOND};
 
-use super::scene::Caption;
+use super::rendered::Caption;
 use super::sketch::Pen;
 use super::trips::Kind;
 use crate::cover::Severity;
@@ -24,7 +24,7 @@ pub(super) const TOLD_MAX: usize = 3;
 /// How much text a page has room for, in CSS pixels.
 const TWO_LINES: f64 = 760.0;
 
-impl Flow {
+impl ClusterPicture {
     /// Internal: the caption, for a page that shows it by itself. Before anything has happened, its
     /// text is empty.
     #[doc(hidden)]

@@ -4,14 +4,14 @@ use super::content::Instant;
 use super::draw::{Canvas, Drawing};
 use super::facts::Form;
 use super::layout::{Layout, Needs};
-use super::scene::{Node, Scene};
-use super::{Flow, Motion};
+use super::rendered::{Node, RenderedCluster};
+use super::{ClusterPicture, Motion};
 use crate::options::Options;
 use crate::svg::{Escaped, Num};
 use highwater_protocol::Time;
 use highwater_sim::Run;
 
-impl Flow {
+impl ClusterPicture {
     /// The cluster at an instant, in a size in CSS pixels: an `<svg>` element for a page that has
     /// the rules of `picture/style.css`. It is higher if its text wouldn't fit otherwise. Nothing
     /// travels in a picture that is `still`.
@@ -36,7 +36,7 @@ impl Flow {
         size: (u32, u32),
         motion: &Motion,
         still: bool,
-    ) -> Scene {
+    ) -> RenderedCluster {
         let layout = Layout::new(&self.needs(run, false), pixels(size));
         scene(self.draw(run, &layout, (time, motion), still), &layout, time)
     }
@@ -47,13 +47,13 @@ impl Flow {
     pub fn scene_beside(
         &self,
         run: &Run,
-        before: (&Flow, &Run),
+        before: (&ClusterPicture, &Run),
         headings: [&str; 2],
         time: Time,
         size: (u32, u32),
         motion: &Motion,
         still: bool,
-    ) -> Scene {
+    ) -> RenderedCluster {
         let layout = Layout::new(&self.needs_beside(run, before), pixels(size));
         let mut canvas = Canvas::new(&layout, still);
         for (index, (flow, run)) in [before, (self, run)].into_iter().enumerate() {
@@ -93,21 +93,26 @@ impl Flow {
         Layout::heights(&self.needs(run, false), width.into()).0 as u32
     }
 
-    /// Internal: the least and the natural height of [`Flow::scene_beside`].
+    /// Internal: the least and the natural height of [`ClusterPicture::scene_beside`].
     #[doc(hidden)]
-    pub fn heights_beside(&self, run: &Run, before: (&Flow, &Run), width: u32) -> (u32, u32) {
+    pub fn heights_beside(
+        &self,
+        run: &Run,
+        before: (&ClusterPicture, &Run),
+        width: u32,
+    ) -> (u32, u32) {
         let (least, natural) = Layout::heights(&self.needs_beside(run, before), width.into());
         (least as u32, natural as u32)
     }
 
-    /// [`Flow::picture`] at rest and without a caption.
+    /// [`ClusterPicture::picture`] at rest and without a caption.
     pub(crate) fn uncaptioned(&self, run: &Run, time: Time, size: (u32, u32)) -> String {
         let layout = Layout::new(&self.needs(run, false), pixels(size));
         let layout = Layout { stands_alone: true, ..layout };
         scene(self.draw(run, &layout, (time, &Motion::Paused), false), &layout, time).svg
     }
 
-    /// The natural height of [`Flow::picture`].
+    /// The natural height of [`ClusterPicture::picture`].
     pub(crate) fn captioned_height(&self, run: &Run, width: u32) -> u32 {
         Layout::heights(&self.needs(run, true), width.into()).1 as u32
     }
@@ -123,7 +128,7 @@ impl Flow {
         needs
     }
 
-    fn needs_beside(&self, run: &Run, before: (&Flow, &Run)) -> Needs<'_> {
+    fn needs_beside(&self, run: &Run, before: (&ClusterPicture, &Run)) -> Needs<'_> {
         Needs::new((self, run), Some(before))
     }
 
@@ -169,7 +174,7 @@ fn pixels((width, height): (u32, u32)) -> (f64, f64) {
     (width.max(Options::WIDTH_MIN).into(), height.into())
 }
 
-fn scene(drawing: Drawing, layout: &Layout, time: Time) -> Scene {
+fn scene(drawing: Drawing, layout: &Layout, time: Time) -> RenderedCluster {
     let mut body = drawing.sketch.markup();
     for token in &drawing.tokens {
         let (x, y) = token.place(time);
@@ -186,5 +191,5 @@ fn scene(drawing: Drawing, layout: &Layout, time: Time) -> Scene {
          font-size=\"12\" role=\"img\" aria-label=\"{}\">\n{body}</svg>",
         Escaped(&drawing.said.join(" ")),
     );
-    Scene { svg, height: layout.height as u32, ..drawing.scene }
+    RenderedCluster { svg, height: layout.height as u32, ..drawing.scene }
 }

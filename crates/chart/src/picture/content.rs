@@ -20,7 +20,7 @@ mod waits;
 pub use instant::Instant;
 pub use note::{Note, Rank, seconds};
 
-use super::scene::{Node, Party};
+use super::rendered::{Node, Party};
 use highwater_protocol::{NodeId, Offset};
 use highwater_sim::Process;
 use std::ops::Range;

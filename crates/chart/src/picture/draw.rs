@@ -17,9 +17,9 @@ use super::Motion;
 use super::content::{Instant, Note};
 use super::layout::Layout;
 use super::parts::Part;
-use super::scene::{Node, Scene, Target};
+use super::rendered::{Node, RenderedCluster, Target};
 use super::sketch::{Layer, Sketch, rounded};
-use crate::scene::Rect;
+use crate::shapes::Rect;
 use crate::svg::Escaped;
 use crate::words::listed;
 use highwater_words::count;
@@ -32,7 +32,7 @@ pub struct Drawing {
     pub tokens: Vec<Token>,
     /// What was drawn or had no room, in sentences.
     pub said: Vec<String>,
-    pub(super) scene: Scene,
+    pub(super) scene: RenderedCluster,
 }
 
 pub(super) struct Canvas<'a> {

@@ -1,12 +1,12 @@
 //! What the parts of the picture are called, for people and in `data-` marks.
 
-use super::Flow;
+use super::ClusterPicture;
 use super::content::Instant;
-use super::scene::{Node, Party};
+use super::rendered::{Node, Party};
 use highwater_sim::schedule::Endpoint;
 use highwater_sim::{Process, Run};
 
-impl Flow {
+impl ClusterPicture {
     /// Internal: what a node is called, such as `broker 1`.
     #[doc(hidden)]
     pub fn name_of(&self, run: &Run, node: Node) -> String {

@@ -1,10 +1,10 @@
 //! How fast the run's clock goes while it plays: slower around a failure, and much slower while a
 //! record is followed. A rate is the run's microseconds in a second of the reader's.
 
-use super::Flow;
+use super::ClusterPicture;
 use super::facts::Form;
 use super::moments::Gravity;
-use super::scene::Party;
+use super::rendered::Party;
 use super::trips::{Kind, Trip};
 use highwater_protocol::{Micros, Offset, Time};
 use highwater_sim::{Run, Series};
@@ -103,7 +103,7 @@ pub(crate) fn next_change(slows: &[Slow], time: Time) -> Option<Time> {
     slows.iter().flat_map(|slow| [slow.from, slow.to]).filter(|edge| *edge > time).min()
 }
 
-/// Moves the clock while a [`Flow`] plays.
+/// Moves the clock while a [`ClusterPicture`] plays.
 #[derive(Default)]
 pub struct Player {
     /// The steps of the record that is followed, or will be next.
@@ -119,7 +119,7 @@ impl Player {
     /// that the reader has chosen. Records are followed only if `follows` says so.
     pub fn advance(
         &mut self,
-        (flow, run): (&Flow, &Run),
+        (flow, run): (&ClusterPicture, &Run),
         mut time: Time,
         passed: Micros,
         usual: u64,
@@ -145,7 +145,7 @@ impl Player {
     }
 
     /// Chooses the next record, or the first of a loss if that is about to be sent.
-    fn choose(&mut self, flow: &Flow, run: &Run, time: Time, usual: u64) {
+    fn choose(&mut self, flow: &ClusterPicture, run: &Run, time: Time, usual: u64) {
         let lost = flow.losses.next_produced(time);
         let notice = lost.map_or(Time::NEVER, |sent| Time(sent.0.saturating_sub(usual / 4)));
         self.journey = flow.journey(run, lost.filter(|_| notice <= time).unwrap_or(time));
@@ -154,19 +154,19 @@ impl Player {
         self.rested = if notice > time { rested.min(notice) } else { rested };
     }
 
-    pub fn pace(&self, flow: &Flow, time: Time, usual: u64) -> Pace {
+    pub fn pace(&self, flow: &ClusterPicture, time: Time, usual: u64) -> Pace {
         Pace::at(&self.slows(flow, time, usual), time, usual)
     }
 
     /// What may slow the clock down in the second after `time`.
-    fn slows(&self, flow: &Flow, time: Time, usual: u64) -> Vec<Slow> {
+    fn slows(&self, flow: &ClusterPicture, time: Time, usual: u64) -> Vec<Slow> {
         let near = flow.moments.iter().filter(|it| it.time.0.abs_diff(time.0) <= 2 * usual);
         let grave = near.filter(|moment| moment.gravity > Gravity::Note);
         grave.map(|moment| Slow::around(moment.time, usual)).chain(self.journey.clone()).collect()
     }
 }
 
-impl Flow {
+impl ClusterPicture {
     /// The steps of the first record that is sent from `time` on and reaches a broker.
     pub(crate) fn journey(&self, run: &Run, time: Time) -> Vec<Slow> {
         let own = self.history(run);

@@ -2,7 +2,7 @@
 
 use crate::look::text::text_width;
 use crate::look::{SMALL, Tone};
-use crate::scene::{Anchor, Rect};
+use crate::shapes::{Anchor, Rect};
 use crate::svg::{Escaped, Num};
 use highwater_protocol::order;
 

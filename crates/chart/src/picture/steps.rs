@@ -1,8 +1,8 @@
 //! Internal, and no part of the released interface: a partition's run message by message, with a
 //! sentence for each step. Where many records are under way at once, the steps stay with one.
 
-use super::Flow;
-use super::scene::Party;
+use super::ClusterPicture;
+use super::rendered::Party;
 use super::trips::{Kind, Trip};
 use highwater_protocol::{BatchKind, Micros, NodeId, Offset, RecordBatch, Time, order};
 use highwater_sim::{Run, Series};
@@ -70,7 +70,7 @@ fn growths(
         .filter(|(_, grown)| !grown.is_empty())
 }
 
-impl Flow {
+impl ClusterPicture {
     /// The step after another one, or the one before it; `None` if there is none.
     #[doc(hidden)]
     pub fn step(&self, run: &Run, from: &Step, forwards: bool) -> Option<Step> {

@@ -2,8 +2,8 @@
 
 use super::facts::Facts;
 use super::parts::Part;
-use super::scene::Party;
-use super::{Flow, Motion};
+use super::rendered::Party;
+use super::{ClusterPicture, Motion};
 use highwater_protocol::message::{Message, RequestId, ZooKeeperRequest};
 use highwater_protocol::{ErrorCode, Micros, NodeId, Offset, PartitionId, RecordBatch, Time};
 use highwater_sim::view::MessageView;
@@ -157,7 +157,7 @@ impl Traffic {
     }
 }
 
-impl Flow {
+impl ClusterPicture {
     /// The messages that move for long enough to be seen. One that is held up is not drawn: the
     /// cut or the pause is.
     pub(super) fn under_way(

@@ -4,7 +4,7 @@ use super::Theme;
 use super::style::properties;
 use crate::options::Options;
 use crate::palette::colours;
-use crate::picture::{Flow, Motion};
+use crate::picture::{ClusterPicture, Motion};
 use highwater_protocol::Time;
 use highwater_sim::Run;
 use highwater_words::Lang;
@@ -23,7 +23,12 @@ pub(crate) fn rules(theme: Theme) -> String {
 
 /// Internal: the cluster in the width and language of `options`, as high as it needs to be.
 #[doc(hidden)]
-pub fn cluster((flow, run): (&Flow, &Run), time: Time, options: &Options, theme: Theme) -> String {
+pub fn cluster(
+    (flow, run): (&ClusterPicture, &Run),
+    time: Time,
+    options: &Options,
+    theme: Theme,
+) -> String {
     let width = options.width.clamp(Options::WIDTH_MIN, Options::WIDTH_MAX);
     let size = (width, flow.captioned_height(run, width));
     let picture = flow.picture(run, time, size, &Motion::Paused, false);

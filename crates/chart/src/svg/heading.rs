@@ -3,7 +3,7 @@
 use super::attributes::Attributes;
 use super::{Num, write_item};
 use crate::frame::MARGIN;
-use crate::scene::{Anchor, Class, Item, Picture, Rect, Shape};
+use crate::shapes::{Anchor, Chart, Class, Item, Rect, Shape};
 use std::fmt::Write;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -43,7 +43,7 @@ impl Heading {
     }
 
     /// Writes the heading on a ground of its own, and begins the group of what stands below it.
-    pub(super) fn open(&self, out: &mut String, picture: &Picture, attributes: &mut Attributes) {
+    pub(super) fn open(&self, out: &mut String, picture: &Chart, attributes: &mut Attributes) {
         let (width, height) = (picture.width, self.height(picture.width));
         let mut write = |class, shape| {
             write_item(out, &Item { class, broker: None, shape, note: None }, attributes)

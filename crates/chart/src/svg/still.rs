@@ -7,7 +7,7 @@ use crate::figure::Figure;
 use crate::look::{LARGE, SMALL};
 use crate::options::Options;
 use crate::picture::sketch::{Pen, path, rounded};
-use crate::scene::{Anchor, Class, Picture, Rect};
+use crate::shapes::{Anchor, Chart, Class, Rect};
 use highwater_protocol::Time;
 use highwater_sim::Run;
 
@@ -84,7 +84,7 @@ impl Still {
 }
 
 /// A line that passes behind the chart's labels, and a pill that replaces those of its axis.
-fn clock(chart: &mut Picture, time: Time) -> String {
+fn clock(chart: &mut Chart, time: Time) -> String {
     let (x, bottom) = (chart.axis.x_clamped(time), chart.axis_y());
     let pen = Pen::new("f-on").bold(SMALL).anchored(Anchor::Middle);
     let text = format!("{:.1} s", Num(time.0 as f64 / 1e6));

@@ -2,7 +2,7 @@
 
 use super::Theme;
 use crate::palette::colours;
-use crate::scene::Item;
+use crate::shapes::Item;
 use std::fmt::Write;
 
 pub(super) fn stylesheet(id: &str, theme: Theme, items: &[Item]) -> String {

@@ -1,12 +1,12 @@
 //! Schemes side by side.
 
 use crate::{LANGUAGES, assert_readable, check_picture, options, schedule};
-use highwater_chart::{Class, Lang, PanelKind, Picture, SchemeRow, Shape, Theme};
+use highwater_chart::{Chart, Class, Lang, PanelKind, SchemeRow, Shape, Theme};
 use highwater_protocol::{Micros, Time};
 
 const S: u64 = 1_000_000;
 
-fn picture(width: u32, language: Lang) -> Picture {
+fn picture(width: u32, language: Lang) -> Chart {
     let steady: Vec<(Time, u64)> = (1..=300).map(|i| (Time(i * S / 10), i * 10)).collect();
     let stalled: Vec<(Time, u64)> =
         steady.iter().copied().filter(|(t, _)| !(5 * S..9 * S).contains(&t.0)).collect();
@@ -37,7 +37,7 @@ fn picture(width: u32, language: Lang) -> Picture {
         },
     ];
     let script = "topic orders\nat 5s crash broker 1\nat 20s start broker 1\nrun 30s";
-    Picture::comparing(&rows, "orders/0", &schedule(script), &options(width, language))
+    Chart::comparing(&rows, "orders/0", &schedule(script), &options(width, language))
 }
 
 #[test]

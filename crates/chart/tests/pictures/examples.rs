@@ -6,7 +6,7 @@ use crate::flow::values;
 use crate::legible::figures;
 use crate::run;
 use highwater_chart::{
-    Account, Flow, Lang, Motion, Node, Rect, Scene, first_partition, text_width,
+    Account, ClusterPicture, Lang, Motion, Node, Rect, RenderedCluster, first_partition, text_width,
 };
 use highwater_explain::Verdict;
 use highwater_protocol::Time;
@@ -77,7 +77,7 @@ pub fn flaws(svg: &str) -> Vec<String> {
 }
 
 /// What may not move while the run plays.
-fn frame(scene: &Scene) -> (u32, Vec<Rect>) {
+fn frame(scene: &RenderedCluster) -> (u32, Vec<Rect>) {
     let fixed = scene.targets.iter().filter(|own| !matches!(own.node, Node::Link(..) | Node::Lost));
     (scene.height, fixed.map(|own| own.rect).collect())
 }
@@ -89,12 +89,12 @@ fn flaws_of(run: &Run, opens_at: Option<Time>, sizes: Sizes) -> Vec<String> {
     let steps = story.steps.iter().flat_map(|step| [step.when.0, step.when.1]);
     let others = (0..=4).map(|part| Time(run.now().0 * part / 4)).chain(opens_at);
     let times = std::collections::BTreeSet::from_iter(steps.chain(others));
-    let has_overview = Flow::has_overview(run);
+    let has_overview = ClusterPicture::has_overview(run);
     let views = [false, true].into_iter().filter(|is_whole| has_overview || !is_whole);
     let flows = views.flat_map(|is_whole| {
         [Lang::En, Lang::ZhHans].map(|lang| {
             (
-                Flow::showing(run, ledger, (partition, is_whole), lang)
+                ClusterPicture::showing(run, ledger, (partition, is_whole), lang)
                     .unwrap()
                     .with_controls(true),
                 is_whole,

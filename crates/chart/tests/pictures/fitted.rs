@@ -3,7 +3,7 @@
 use crate::legible::{SIZES, flaws_of, flaws_of_texts, harms, said};
 use crate::{FIRST_LOSS, run, script};
 use highwater_chart::PanelKind::{Actions, Isr, Leaders, Offsets, Producers, Replicas};
-use highwater_chart::{Account, Cache, Class, Extras, Ghost, Options, Overlay, Picture, Shape};
+use highwater_chart::{Account, Cache, Chart, Class, Extras, Ghost, Options, Overlay, Shape};
 use highwater_protocol::Time;
 use highwater_scenario::presets;
 use highwater_sim::Run;
@@ -31,10 +31,10 @@ impl Fitted {
         Fitted::new(fast(id))
     }
 
-    pub fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Picture, Overlay) {
+    pub fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Chart, Overlay) {
         (self.options.width, self.options.height_wanted) = (size.0, Some(size.1));
         let extras = Extras { has_clock: true, fits: true, is_whole: true, ghost, wall: None };
-        Picture::with_overlay((&self.run, &self.account), &self.options, &mut self.cache, extras)
+        Chart::with_overlay((&self.run, &self.account), &self.options, &mut self.cache, extras)
     }
 }
 
@@ -110,7 +110,7 @@ fn the_isr_is_plotted_where_the_lanes_give_way() {
     }
 }
 
-fn assert_stacked(picture: &Picture, headings: [&str; 2]) {
+fn assert_stacked(picture: &Chart, headings: [&str; 2]) {
     assert_eq!(said(picture, &[Class::Subheading]), headings);
     let scales = picture.panels.iter().filter(|it| it.kind == Offsets).filter_map(|it| it.scale);
     let scales = Vec::from_iter(scales.map(|it| (it.low, it.high, (it.bottom - it.top).round())));
@@ -160,7 +160,7 @@ fn a_run_in_progress_is_drawn_as_far_as_it_has_come() {
     let (mut run, now) = (Run::new(crate::schedule(FIRST_LOSS)), Time(6_000_000));
     run.advance_to(now, u32::MAX);
     let picture =
-        Picture::new(run.history(), run.schedule(), &Options::default(), &mut Cache::default());
+        Chart::new(run.history(), run.schedule(), &Options::default(), &mut Cache::default());
     let line = picture.items.iter().find(|it| it.class == Class::HighWatermark).unwrap();
     assert!(
         matches!(&line.shape, Shape::Line(all) if all.last().unwrap().0 == picture.axis.x_of(now))

@@ -1,7 +1,7 @@
 //! Moving records show what the history and the ledger say, and the clock makes them visible.
 
 use crate::{LANGUAGES, check, run};
-use highwater_chart::{Flow, Lang, Motion, Parts, Player, readout};
+use highwater_chart::{ClusterPicture, Lang, Motion, Parts, Player, readout};
 use highwater_protocol::{Micros, PartitionId, Time};
 use highwater_sim::Run;
 use highwater_words::count;
@@ -14,8 +14,8 @@ const FIRST: PartitionId = PartitionId(0);
 const SECOND: u64 = 1_000_000;
 const SIZES: [(u32, u32); 3] = [(358, 380), (630, 232), (1040, 500)];
 
-pub fn flow(run: &Run, lang: Lang) -> Flow {
-    Flow::new(run, &run.ledger(), FIRST, lang).expect("the script has a topic")
+pub fn flow(run: &Run, lang: Lang) -> ClusterPicture {
+    ClusterPicture::new(run, &run.ledger(), FIRST, lang).expect("the script has a topic")
 }
 
 fn picture(run: &Run, millis: u64) -> String {

@@ -2,7 +2,7 @@
 
 use crate::{Example, LANGUAGES, SIZES, assert_readable, sized, texts};
 use highwater_chart::{
-    Class, Lang, Options, PanelKind, Picture, Shape, Theme, first_partition, readout, svg,
+    Chart, Class, Lang, Options, PanelKind, Shape, Theme, first_partition, readout, svg,
 };
 use highwater_protocol::{NodeId, PartitionId, Time};
 
@@ -10,12 +10,12 @@ fn options(example: &Example) -> Options {
     Options { partition: first_partition(&example.history), ..Options::default() }
 }
 
-fn notes(picture: &Picture, class: Class) -> Vec<&str> {
+fn notes(picture: &Chart, class: Class) -> Vec<&str> {
     let items = picture.items.iter().filter(|item| item.class == class);
     items.filter_map(|item| item.note.as_deref()).collect()
 }
 
-fn labels(picture: &Picture, class: Class) -> Vec<&str> {
+fn labels(picture: &Chart, class: Class) -> Vec<&str> {
     texts(picture).filter(|(item, ..)| item.class == class).map(|(.., text)| text).collect()
 }
 

@@ -3,11 +3,11 @@
 use crate::fitted::{Fitted, hard_case};
 use crate::legible::{SIZES, flaws_of_texts, said};
 use crate::texts;
-use highwater_chart::{Class, Observed, Picture};
+use highwater_chart::{Chart, Class, Observed};
 use highwater_protocol::Time;
 
 /// The texts of each row, from left to right.
-fn rows(picture: &Picture) -> Vec<String> {
+fn rows(picture: &Chart) -> Vec<String> {
     let mut all = Vec::from_iter(
         texts(picture).map(|(_, rect, text)| (rect.bottom().round() as i64, rect.x as i64, text)),
     );
@@ -75,7 +75,7 @@ fn a_gap_in_real_logs_shows_no_state() {
         Observed { availability: run.ledger().partitions, unknown, date: &|_| String::new() };
     for size in SIZES {
         let picture =
-            Picture::observed(run.history(), run.schedule(), &observed, &crate::sized(size));
+            Chart::observed(run.history(), run.schedule(), &observed, &crate::sized(size));
         let rows = rows(&picture).join("\n");
         assert!(rows.contains("[1,2] | unknown | [1,2]") && rows.contains("00:00:20"), "{rows}");
         assert!(size.1 < 200 || rows.contains("leader | unknown | leader"), "{rows}");

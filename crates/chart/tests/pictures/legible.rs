@@ -1,7 +1,7 @@
 //! What the charts of any run promise, at any size.
 
 use highwater_chart::{
-    Account, Anchor, Cache, Class, Extras, Item, Lang, Options, Picture, Rect, Shape,
+    Account, Anchor, Cache, Chart, Class, Extras, Item, Lang, Options, Rect, Shape,
     first_partition, text_width,
 };
 use highwater_explain::Assessment;
@@ -17,12 +17,12 @@ pub fn on_arrival(
     (width, height): (u32, u32),
     language: Lang,
     cache: &mut Cache,
-) -> Picture {
+) -> Chart {
     let partition = account.worst().unwrap_or(first_partition(run.history()));
     let options =
         Options { width, height_wanted: Some(height), partition, language, ..Options::default() };
     let extras = Extras { has_clock: true, fits: true, is_whole: true, ..Extras::default() };
-    Picture::with_extras((run, account), &options, cache, extras)
+    Chart::with_extras((run, account), &options, cache, extras)
 }
 
 /// A text with its whole square, which Chinese fills.
@@ -38,7 +38,7 @@ fn label(item: &Item) -> Option<(&str, Rect, Class)> {
     Some((text, Rect { x, y: y - height * 0.85, width, height }, item.class))
 }
 
-pub fn flaws_of_texts(picture: &Picture) -> Vec<String> {
+pub fn flaws_of_texts(picture: &Chart) -> Vec<String> {
     let labels: Vec<_> = picture.items.iter().filter_map(label).collect();
     let ground = Rect { width: picture.width, height: picture.height, ..Rect::default() };
     let mut flaws = Vec::new();
@@ -69,13 +69,13 @@ pub fn flaws_of_texts(picture: &Picture) -> Vec<String> {
     flaws
 }
 
-pub fn said(picture: &Picture, classes: &[Class]) -> Vec<String> {
+pub fn said(picture: &Chart, classes: &[Class]) -> Vec<String> {
     let labels = picture.items.iter().filter_map(label).filter(|it| classes.contains(&it.2));
     labels.map(|it| it.0.to_owned()).collect()
 }
 
 /// The labels of the verdict's harm.
-pub fn harms(picture: &Picture) -> Vec<String> {
+pub fn harms(picture: &Chart) -> Vec<String> {
     said(picture, &[Class::LostLabel, Class::HarmLabel, Class::RepeatedLabel])
 }
 

@@ -1,7 +1,7 @@
 //! A picture as a short list of its shapes, which a person can review.
 
 use highwater_chart::svg::Num;
-use highwater_chart::{Item, Picture, Shape};
+use highwater_chart::{Chart, Item, Shape};
 use std::collections::BTreeSet;
 
 /// Shapes of one kind that are listed one by one. More are counted.
@@ -10,7 +10,7 @@ const COLUMNS: usize = 140;
 
 /// What the picture says, then a paragraph for each class and broker: where its shapes are, and
 /// their words. The last line has the checksum of `svg`, so that no change passes unnoticed.
-pub fn of(picture: &Picture, svg: &str) -> String {
+pub fn of(picture: &Chart, svg: &str) -> String {
     let mut lines = vec![format!("{} x {}", Num(picture.width), Num(picture.height))];
     lines.push(picture.title.clone());
     lines.extend(wrapped(picture.description.split_inclusive(' '), ""));

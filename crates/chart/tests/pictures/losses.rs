@@ -2,24 +2,24 @@
 
 use crate::fitted::Fitted;
 use crate::legible::SIZES;
-use highwater_chart::{Class, PanelKind, Picture, Rect, Shape};
+use highwater_chart::{Chart, Class, PanelKind, Rect, Shape};
 use highwater_protocol::Time;
 
 /// Six of 20,000 records are lost.
 const SMALL: &str = "brokers 1..3\nnetwork latency=3ms\ntopic orders replicas=[1,2,3]\n\
     producer web acks=1 rate=1000/s\nat 4s crash broker 1\nrun 20s";
 
-fn shape(picture: &Picture, class: Class) -> Option<&Shape> {
+fn shape(picture: &Chart, class: Class) -> Option<&Shape> {
     picture.items.iter().find(|item| item.class == class).map(|item| &item.shape)
 }
 
-fn rect(picture: &Picture, class: Class) -> Option<Rect> {
+fn rect(picture: &Chart, class: Class) -> Option<Rect> {
     let Shape::Rect(rect) = shape(picture, class)? else { return None };
     Some(*rect)
 }
 
 /// How many records high the red area is, at each point of its upper edge.
-fn heights(picture: &Picture) -> Vec<i64> {
+fn heights(picture: &Chart) -> Vec<i64> {
     let Some(Shape::Area(outline)) = shape(picture, Class::Lost) else { panic!("no loss") };
     let scale = picture.panel(PanelKind::Offsets).unwrap().scale.unwrap();
     let (edge, base) = outline.split_at(outline.len() - 2);

@@ -29,7 +29,7 @@ mod whole;
 
 use expect_test::expect_file;
 use highwater_chart::{
-    Account, Anchor, Cache, Item, Lang, Options, Picture, Rect, Shape, Theme, svg, text_width,
+    Account, Anchor, Cache, Chart, Item, Lang, Options, Rect, Shape, Theme, svg, text_width,
 };
 use highwater_sim::{History, Run, Schedule};
 
@@ -72,9 +72,9 @@ impl Example {
         names.into_iter().chain(["many-partitions", "large"]).map(Example::named).collect()
     }
 
-    fn draw(&self, options: &Options) -> Picture {
+    fn draw(&self, options: &Options) -> Chart {
         let Example { history, schedule, account, .. } = self;
-        Picture::with_account(history, schedule, account, options, &mut Cache::default())
+        Chart::with_account(history, schedule, account, options, &mut Cache::default())
     }
 }
 
@@ -113,7 +113,7 @@ fn check(name: &str, text: &str) {
 
 /// The same for the list of a picture's shapes, whose name says how wide it is and in which
 /// language. The picture itself goes to `target/tmp`, to look at.
-fn check_picture(name: &str, picture: &Picture, theme: Theme) {
+fn check_picture(name: &str, picture: &Chart, theme: Theme) {
     let name = format!("{name}-{}-{}", picture.width, picture.language.tag());
     let svg = svg::render(picture, theme);
     std::fs::write(format!("{}/{name}.svg", env!("CARGO_TARGET_TMPDIR")), &svg).expect("room");
@@ -122,7 +122,7 @@ fn check_picture(name: &str, picture: &Picture, theme: Theme) {
 
 /// The texts of a picture and the room they take, in the order in which they are drawn: from a
 /// capital's top to the base line, since descenders may touch the next line's ascenders.
-fn texts(picture: &Picture) -> impl Iterator<Item = (&Item, Rect, &str)> {
+fn texts(picture: &Chart) -> impl Iterator<Item = (&Item, Rect, &str)> {
     picture.items.iter().filter_map(|item| {
         let Shape::Text { x, y, anchor, text } = &item.shape else { return None };
         let size = item.class.text_size();
@@ -138,7 +138,7 @@ fn texts(picture: &Picture) -> impl Iterator<Item = (&Item, Rect, &str)> {
 }
 
 /// No text covers another or leaves the picture.
-fn assert_readable(picture: &Picture) {
+fn assert_readable(picture: &Chart) {
     let (width, height) = (picture.width, picture.height);
     let ground = Rect { width, height, ..Rect::default() };
     let texts: Vec<_> = texts(picture).map(|(item, rect, text)| (text, item.class, rect)).collect();

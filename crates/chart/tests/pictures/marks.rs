@@ -1,11 +1,11 @@
 //! What went wrong has a mark with a label, in every size; and lines say what they are.
 
 use crate::{Example, FIRST_LOSS, SIZES, assert_readable, run, sized, texts};
-use highwater_chart::{Cache, Class, Options, Picture, Rect, Shape, Theme, svg};
+use highwater_chart::{Cache, Chart, Class, Options, Rect, Shape, Theme, svg};
 use highwater_protocol::Time;
 
 /// Each mark as `kind: label`, in the order in which they are drawn. None covers another.
-fn marks(picture: &Picture) -> Vec<String> {
+fn marks(picture: &Chart) -> Vec<String> {
     let mut plates: Vec<Rect> = Vec::new();
     let marks = picture.items.iter().filter_map(|item| {
         let (Some(kind), Shape::Rect(plate)) = (item.class.mark(), &item.shape) else {
@@ -99,7 +99,7 @@ fn the_marks_of_every_example_add_up_to_its_ledger() {
 fn without_an_account_nothing_is_called_lost() {
     let run = run(FIRST_LOSS);
     let options = Options::default();
-    let picture = Picture::new(run.history(), run.schedule(), &options, &mut Cache::default());
+    let picture = Chart::new(run.history(), run.schedule(), &options, &mut Cache::default());
     assert!(marks(&picture).is_empty());
 }
 

@@ -3,11 +3,11 @@
 use crate::{Example, FIRST_LOSS, LANGUAGES, SIZES, assert_readable, sized, texts};
 use expect_test::expect;
 use highwater_chart::PanelKind::{Actions, Controllers, Isr, Offsets, Overview, Replicas};
-use highwater_chart::{Class, Options, PanelKind, Picture};
+use highwater_chart::{Chart, Class, Options, PanelKind};
 use highwater_protocol::{PartitionId, Time};
 
 /// The names beside the rows.
-fn labels(picture: &Picture) -> Vec<&str> {
+fn labels(picture: &Chart) -> Vec<&str> {
     let panel = picture.panel(Overview).expect("there is an overview").rect;
     let beside = texts(picture).filter(|(item, rect, _)| {
         let is_name = matches!(item.class, Class::RowName | Class::IsrLabel);
@@ -16,7 +16,7 @@ fn labels(picture: &Picture) -> Vec<&str> {
     beside.map(|(.., text)| text).collect()
 }
 
-fn names(picture: &Picture) -> String {
+fn names(picture: &Chart) -> String {
     picture.overview_rows().iter().map(|row| format!("{}\n", row.name)).collect()
 }
 

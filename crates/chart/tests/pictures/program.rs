@@ -2,7 +2,9 @@
 
 use crate::flow::values;
 use crate::{LANGUAGES, assert_readable, texts};
-use highwater_chart::{Account, Cache, Flow, Lang, Options, Picture, Theme, first_partition, svg};
+use highwater_chart::{
+    Account, Cache, Chart, ClusterPicture, Lang, Options, Theme, first_partition, svg,
+};
 use highwater_protocol::group::{CommittedOffset, GroupId, GroupKey, MemberId, NO_GENERATION};
 use highwater_protocol::message::{
     AdminRequest, Assignment, GroupCall, GroupRequest, ProducePartition, ProduceRequest,
@@ -84,12 +86,13 @@ fn commit(run: &mut Run, name: &str, partition: PartitionId, offset: i64) {
     send(run, leader.0, Request::Group(request.into()));
 }
 
-fn draw(run: &Run, options: &Options, is_whole: bool) -> (String, Picture) {
+fn draw(run: &Run, options: &Options, is_whole: bool) -> (String, Chart) {
     let (ledger, cache) = (run.ledger(), &mut Cache::default());
-    let flow = Flow::showing(run, &ledger, (options.partition, is_whole), options.language);
+    let flow =
+        ClusterPicture::showing(run, &ledger, (options.partition, is_whole), options.language);
     let cluster = svg::cluster((&flow.expect("it exists"), run), run.now(), options, Theme::Auto);
     let account = Account::new(run, &ledger);
-    (cluster, Picture::with_account(run.history(), run.schedule(), &account, options, cache))
+    (cluster, Chart::with_account(run.history(), run.schedule(), &account, options, cache))
 }
 
 fn assert_has(text: &str, wanted: &[&str]) {
@@ -108,7 +111,7 @@ fn a_program_is_drawn_with_its_losses_and_commits() {
     write(&mut run, partition, 20, 7);
     pass(&mut run, 2_900);
     assert_eq!(first_partition(run.history()), partition, "neither internal nor refused");
-    assert!(!Flow::has_several(&run));
+    assert!(!ClusterPicture::has_several(&run));
 
     let options =
         Options { partition, window: Some((Time::ZERO, Time(10_000_000))), ..<_>::default() };

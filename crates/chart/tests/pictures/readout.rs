@@ -2,9 +2,7 @@
 
 use crate::{Example, run};
 use expect_test::expect;
-use highwater_chart::{
-    Cache, Class, Lang, Options, PanelKind, Picture, Readout, band_name, readout,
-};
+use highwater_chart::{Cache, Chart, Class, Lang, Options, PanelKind, Readout, band_name, readout};
 use highwater_protocol::{NodeId, PartitionId, Time};
 use highwater_sim::History;
 
@@ -129,8 +127,8 @@ fn a_kept_cache_changes_nothing() {
     let mut kept = Cache::default();
     for seconds in (1..=30).step_by(3) {
         let history = until(&example.history, Time(seconds * 1_000_000));
-        let with_kept = Picture::new(&history, &example.schedule, &options, &mut kept);
+        let with_kept = Chart::new(&history, &example.schedule, &options, &mut kept);
         let fresh = &mut Cache::default();
-        assert_eq!(with_kept, Picture::new(&history, &example.schedule, &options, fresh));
+        assert_eq!(with_kept, Chart::new(&history, &example.schedule, &options, fresh));
     }
 }

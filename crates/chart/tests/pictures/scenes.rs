@@ -4,7 +4,7 @@ use crate::examples::{boxes, labels};
 use crate::fitted::{fast, hard_case};
 use crate::flow::values;
 use crate::run;
-use highwater_chart::{Flow, Lang, Motion, Pace, Rect, Scene, first_partition};
+use highwater_chart::{ClusterPicture, Lang, Motion, Pace, Rect, RenderedCluster, first_partition};
 use highwater_protocol::Time;
 use highwater_sim::Run;
 
@@ -12,18 +12,18 @@ const SIZE: (u32, u32) = (902, 265);
 const SLOW: &str = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=500ms\n\
     topic orders replicas=[1,2,3]\nproducer web acks=1 rate=2/s\nat 5.2s crash broker 1\nrun 20s";
 
-fn on_arrival(run: &Run) -> Flow {
-    let shown = (first_partition(run.history()), Flow::has_overview(run));
-    Flow::showing(run, &run.ledger(), shown, Lang::En).unwrap().with_controls(true)
+fn on_arrival(run: &Run) -> ClusterPicture {
+    let shown = (first_partition(run.history()), ClusterPicture::has_overview(run));
+    ClusterPicture::showing(run, &run.ledger(), shown, Lang::En).unwrap().with_controls(true)
 }
 
-fn scene(script: &str, millis: u64) -> Scene {
+fn scene(script: &str, millis: u64) -> RenderedCluster {
     let run = run(script);
     on_arrival(&run).scene(&run, Time(millis * 1_000), SIZE, &Motion::Paused, false)
 }
 
 /// What the cells of a colour read, row by row.
-fn cells(scene: &Scene, colour: &str) -> String {
+fn cells(scene: &RenderedCluster, colour: &str) -> String {
     let all = boxes(&scene.svg, &format!("f-solid f-{colour}\""));
     let inside = labels(&scene.svg)
         .into_iter()
@@ -32,12 +32,12 @@ fn cells(scene: &Scene, colour: &str) -> String {
 }
 
 #[track_caller]
-fn assert_says(scene: &Scene, wanted: &[&str]) {
+fn assert_says(scene: &RenderedCluster, wanted: &[&str]) {
     let all = Vec::from_iter(labels(&scene.svg).into_iter().map(|own| own.0));
     assert!(wanted.iter().all(|text| all.iter().any(|own| own == text)), "{wanted:?} in {all:?}");
 }
 
-fn place(scene: &Scene, mark: &str) -> Rect {
+fn place(scene: &RenderedCluster, mark: &str) -> Rect {
     scene.targets.iter().find(|own| own.mark == mark).expect(mark).rect
 }
 

@@ -1,7 +1,7 @@
 //! The charts fill the room that they are given, under a time axis that can be read in any window.
 
 use crate::{Example, FIRST_LOSS, SIZES, assert_readable, sized, texts};
-use highwater_chart::{Class, Options, PanelKind, Picture, Shape, Theme, svg};
+use highwater_chart::{Chart, Class, Options, PanelKind, Shape, Theme, svg};
 use highwater_protocol::Time;
 
 const ALWAYS: [PanelKind; 2] = [PanelKind::Isr, PanelKind::Offsets];
@@ -73,7 +73,7 @@ fn each_panel_is_drawn_on_request_and_few_without() {
     assert!(!kinds(Vec::new()).contains(&PanelKind::Producers));
 }
 
-fn ticks(picture: &Picture) -> Vec<&str> {
+fn ticks(picture: &Chart) -> Vec<&str> {
     let below = texts(picture).filter(|(_, rect, _)| rect.y > picture.axis_y());
     below.map(|(.., text)| text).collect()
 }

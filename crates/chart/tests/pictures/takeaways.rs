@@ -2,7 +2,9 @@
 
 use crate::flow::{LOSS, flow, values};
 use crate::run;
-use highwater_chart::{Account, Cover, Flow, Lang, Severity, Sheet, animation, slide, slide_with};
+use highwater_chart::{
+    Account, ClusterPicture, Cover, Lang, Severity, Sheet, animation, slide, slide_with,
+};
 use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::presets;
 use highwater_sim::{ActionKind, Run};
@@ -48,7 +50,8 @@ fn both_are_16_to_9_and_ask_nothing_of_their_viewer() {
 fn the_charts_stay_on_the_slide_whatever_the_cluster() {
     for (name, script) in crate::fitted::hard_cases() {
         let run = run(script);
-        let (shown, extras) = ((PartitionId(0), Flow::has_overview(&run)), <_>::default());
+        let (shown, extras) =
+            ((PartitionId(0), ClusterPicture::has_overview(&run)), <_>::default());
         let svg = slide_with((&run, &Account::of(&run)), shown, None, &cover(40), SHEET, extras);
         let (before, charts) = svg.rsplit_once("<svg ").unwrap();
         let place = values(before, "transform").pop().unwrap().trim_end_matches(')');

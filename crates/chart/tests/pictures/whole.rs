@@ -2,12 +2,13 @@
 
 use crate::flow::values;
 use crate::run;
-use highwater_chart::{Flow, Lang, Motion, first_partition};
+use highwater_chart::{ClusterPicture, Lang, Motion, first_partition};
 use highwater_protocol::Time;
 use highwater_sim::Run;
 
-fn whole(run: &Run) -> Flow {
-    Flow::showing(run, &run.ledger(), (first_partition(run.history()), true), Lang::En).unwrap()
+fn whole(run: &Run) -> ClusterPicture {
+    ClusterPicture::showing(run, &run.ledger(), (first_partition(run.history()), true), Lang::En)
+        .unwrap()
 }
 
 #[test]
@@ -21,12 +22,15 @@ fn every_replica_of_every_example_has_its_role() {
             let topic = &run.schedule().topic_specs().nth(own.topic.0.into()).unwrap().name;
             for (time, ..) in own.changes.iter().take(6) {
                 let now = &own.changes_until(*time).last().unwrap().2.registration;
-                let draw =
-                    |flow: &Flow| flow.picture(&run, *time, (920, 700), &Motion::Paused, false);
+                let draw = |flow: &ClusterPicture| {
+                    flow.picture(&run, *time, (920, 700), &Motion::Paused, false)
+                };
                 let mut svg = draw(&flow);
                 // A partition that is one row shows its replicas when it is opened.
                 if !svg.contains("data-node=\"broker-") {
-                    svg = draw(&Flow::new(&run, &run.ledger(), own.partition, Lang::En).unwrap());
+                    svg = draw(
+                        &ClusterPicture::new(&run, &run.ledger(), own.partition, Lang::En).unwrap(),
+                    );
                 }
                 for id in history.brokers.iter().map(|broker| broker.broker) {
                     let cell =

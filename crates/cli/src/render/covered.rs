@@ -4,7 +4,7 @@ use crate::arguments::{Colours, Render, View};
 use crate::failure::Failure;
 use crate::run::Ran;
 use highwater_chart::{
-    Account, Cover, Extras, Flow, Options, Severity, Sheet, animation, slide_with,
+    Account, ClusterPicture, Cover, Extras, Options, Severity, Sheet, animation, slide_with,
 };
 use highwater_explain::headline::Tone;
 use highwater_explain::{Synopsis, Why};
@@ -30,7 +30,7 @@ pub fn draw(
     if asked.view == View::Slide {
         return Ok(slide_with((run, &account), shown, window, &cover, sheet, extras));
     }
-    let flow = Flow::showing(run, &ledger, shown, language).ok_or_else(|| {
+    let flow = ClusterPicture::showing(run, &ledger, shown, language).ok_or_else(|| {
         Failure::new("the run has no partition to animate", "add a topic to the script")
     })?;
     Ok(animation((&flow, run), window, &cover, sheet))

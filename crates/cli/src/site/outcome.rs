@@ -3,7 +3,7 @@
 use crate::failure::Failure;
 use crate::render::covered::cover;
 use highwater_chart::{
-    Account, Cache, Extras, Flow, Options, Picture, Sheet, first_partition, slide, svg,
+    Account, Cache, Chart, ClusterPicture, Extras, Options, Sheet, first_partition, slide, svg,
 };
 use highwater_explain::{Synopsis, Verdict};
 use highwater_protocol::{PartitionId, Time};
@@ -44,7 +44,12 @@ pub struct Shown<'a> {
 /// The instant at which a figure shows the failure: that of a loss, else the example's own, else
 /// the middle of an outage, else the gravest turning point. By the end, most runs have healed.
 fn opening(run: &Run, partition: PartitionId, moment: Option<Time>) -> Option<Time> {
-    let flow = Flow::showing(run, &run.ledger(), (partition, Flow::has_overview(run)), Lang::En)?;
+    let flow = ClusterPicture::showing(
+        run,
+        &run.ledger(),
+        (partition, ClusterPicture::has_overview(run)),
+        Lang::En,
+    )?;
     let telling = Some(flow.telling((Time::ZERO, run.now()))).filter(|time| *time < run.now());
     let has_loss = run.outcome().producers.iter().any(|own| own.lost > 0);
     telling.filter(|_| has_loss).or(moment).or(telling).or(flow.news(Time::ZERO, run.now()))
@@ -67,8 +72,7 @@ pub fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
         verdict.set_causes(Arc::clone(&causes));
         let options = Options { width: WIDTH, partition, language, ..Options::default() };
         let extras = Extras { is_whole: true, ..Extras::default() };
-        let charts =
-            Picture::with_extras((&run, &account), &options, &mut Cache::default(), extras);
+        let charts = Chart::with_extras((&run, &account), &options, &mut Cache::default(), extras);
         let synopsis =
             Synopsis::new((&text, &plan), verdict.why(), &verdict.assessment, partition, language);
         let sheet = Sheet { width: Sheet::WIDTH, is_dark: false, language };
@@ -79,7 +83,7 @@ pub fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
             script,
             verdict: verdict.lines(),
             focus: focus.clone(),
-            has_overview: Flow::has_overview(&run),
+            has_overview: ClusterPicture::has_overview(&run),
             charts: svg::render(&charts, svg::Theme::Auto),
             slide: slide((&run, &account), partition, None, &cover(synopsis, shown.title), sheet),
         })

@@ -169,7 +169,7 @@ impl<'a> Writer<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use highwater_chart::{Flow, Motion, first_partition};
+    use highwater_chart::{ClusterPicture, Motion, first_partition};
     use highwater_scenario::compile;
     use highwater_sim::{Recording, Run};
 
@@ -201,7 +201,8 @@ mod tests {
             let plan = compile(presets::find(id).unwrap().script()).plan.unwrap();
             let mut run = Run::recording(plan.schedule, Recording::History);
             run.finish();
-            let flow = Flow::new(&run, &run.ledger(), first_partition(run.history()), Lang::En);
+            let flow =
+                ClusterPicture::new(&run, &run.ledger(), first_partition(run.history()), Lang::En);
             let time = Time(at.parse::<u64>().unwrap() * 1000);
             let said = flow.unwrap().caption(time, &Motion::Paused).text;
             assert!(said.contains(caption), "{id}: {said}");

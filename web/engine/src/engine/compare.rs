@@ -3,7 +3,7 @@
 use super::run::Done;
 use crate::i18n::Lang;
 use crate::shared::Shared;
-use highwater_chart::{Options, Picture, SchemeRow, Theme, svg};
+use highwater_chart::{Chart, Options, SchemeRow, Theme, svg};
 use highwater_compare::{Comparing, Comparison, Scheme};
 use highwater_protocol::Time;
 use std::rc::Rc;
@@ -56,7 +56,7 @@ impl Compared {
         let options =
             Options { width, language: lang, id: "schemes".to_owned(), ..Options::default() };
         let schedule = &self.done.plan.schedule;
-        let picture = Picture::comparing(&rows, &self.comparison.partition, schedule, &options);
+        let picture = Chart::comparing(&rows, &self.comparison.partition, schedule, &options);
         svg::render(&picture, Theme::Auto).into()
     }
 }

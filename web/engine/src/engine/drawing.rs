@@ -5,7 +5,7 @@ use super::flow::Shown;
 use super::run::{Control, Done, first_written};
 use crate::i18n::Lang;
 use crate::view::Size;
-use highwater_chart::{Account, Cache, Extras, Options, Overlay, PanelKind, Picture, Theme, svg};
+use highwater_chart::{Account, Cache, Chart, Extras, Options, Overlay, PanelKind, Theme, svg};
 use highwater_protocol::Time;
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ pub type Subject = (Shown, (Time, Time), Size, Lang);
 /// The same, and the number of the earlier run beside it.
 pub(super) type Charted = (Subject, Option<u32>);
 
-pub type Overlaid = (Picture, Overlay);
+pub type Overlaid = (Chart, Overlay);
 
 impl Done {
     /// The charts of a run in this size, in CSS pixels. The last picture is kept, so that a pointer
@@ -41,7 +41,7 @@ impl Done {
                 Extras { has_clock: true, fits: true, is_whole, ..extras },
                 &mut self.charts.borrow_mut(),
             );
-            Picture::with_overlay((&self.run, &self.account), &options, cache, extras)
+            Chart::with_overlay((&self.run, &self.account), &options, cache, extras)
         });
         Rc::clone(&drawn.insert((charted, Rc::new(picture))).1)
     }
@@ -70,12 +70,8 @@ impl Control {
             id: "so-far".to_owned(),
         };
         let extras = Extras { fits: true, ..Extras::default() };
-        let picture = Picture::with_extras(
-            (run, &Account::default()),
-            &options,
-            &mut Cache::default(),
-            extras,
-        );
+        let picture =
+            Chart::with_extras((run, &Account::default()), &options, &mut Cache::default(), extras);
         Some(svg::render(&picture, Theme::Auto))
     }
 }
@@ -93,7 +89,7 @@ pub fn picture(
 ) -> String {
     let options = Options { width: PICTURE_WIDTH, partition, language: lang, ..Options::default() };
     let picture = done.with_extras(beside, lang, |extras| {
-        Picture::with_extras(
+        Chart::with_extras(
             (&done.run, &done.account),
             &options,
             &mut done.charts.borrow_mut(),

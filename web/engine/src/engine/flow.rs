@@ -2,7 +2,7 @@
 
 use super::run::Done;
 use crate::i18n::Lang;
-use highwater_chart::{Cover, Flow, Severity};
+use highwater_chart::{ClusterPicture, Cover, Severity};
 use highwater_explain::Synopsis;
 use highwater_explain::headline::Tone;
 use highwater_protocol::PartitionId;
@@ -15,7 +15,7 @@ pub type Shown = (PartitionId, bool);
 /// The picture of the cluster.
 pub struct Flowing {
     of: (Shown, bool, Lang),
-    pub flow: Flow,
+    pub flow: ClusterPicture,
 }
 
 impl Done {
@@ -23,7 +23,7 @@ impl Done {
     pub fn flowing(&self, shown: Shown, has_controls: bool, lang: Lang) -> Option<Rc<Flowing>> {
         let (mut kept, of) = (self.flowing.borrow_mut(), (shown, has_controls, lang));
         if kept.as_ref().is_none_or(|kept| kept.of != of) {
-            let flow = Flow::showing(&self.run, &self.ledger, shown, lang)?;
+            let flow = ClusterPicture::showing(&self.run, &self.ledger, shown, lang)?;
             *kept = Some(Rc::new(Flowing { of, flow: flow.with_controls(has_controls) }));
         }
         kept.clone()

@@ -2,7 +2,7 @@
 
 use super::run::Done;
 use crate::i18n::Lang;
-use highwater_chart::{LegendSection, Options, Picture, legend_of};
+use highwater_chart::{Chart, LegendSection, Options, legend_of};
 use highwater_protocol::{PartitionId, Time};
 
 impl Done {
@@ -17,7 +17,7 @@ impl Done {
         let mut cache = self.charts.borrow_mut();
         let [whole, part] = [None, Some(window)].map(|window| {
             let options = Options { partition, window, ..Options::default() };
-            Picture::with_account(history, schedule, &self.account, &options, &mut cache)
+            Chart::with_account(history, schedule, &self.account, &options, &mut cache)
         });
         legend_of(&[&whole, &part], lang)
     }

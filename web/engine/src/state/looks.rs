@@ -9,7 +9,7 @@ use crate::msg::{Effect, Msg, Tab, Theme};
 use crate::shared::Shared;
 use crate::storage;
 use crate::view::Appearance;
-use highwater_chart::Flow;
+use highwater_chart::ClusterPicture;
 use highwater_protocol::PartitionId;
 use std::rc::Rc;
 
@@ -121,7 +121,7 @@ impl State {
 
     /// Whether the picture has all partitions; `None` if the run has no such overview.
     pub fn is_whole(&self) -> Option<bool> {
-        Flow::has_overview(&self.done.as_ref()?.run).then_some(!self.is_partition_alone)
+        ClusterPicture::has_overview(&self.done.as_ref()?.run).then_some(!self.is_partition_alone)
     }
 
     /// The partition shown, and whether the picture has all others too.

@@ -3,7 +3,7 @@
 use crate::charts::model::{Lane, bands, split};
 use crate::frame::Frame;
 use crate::options::PanelKind;
-use crate::scene::Class;
+use crate::shapes::Class;
 use crate::words::listed;
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::{Action, ActionKind};

@@ -4,7 +4,7 @@ use super::{replicas, titled};
 use crate::charts::model::{Lane, Row, Title, bands, split};
 use crate::frame::Frame;
 use crate::options::PanelKind;
-use crate::scene::Class;
+use crate::shapes::Class;
 use crate::topics::ordinary;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::{PartitionHistory, Series};

@@ -5,7 +5,7 @@ use crate::charts::model::{Line, Piece, Plot, Subject, Texts, latest, split};
 use crate::frame::Frame;
 use crate::program::commits;
 use crate::pyramid::SeriesKey;
-use crate::scene::Class;
+use crate::shapes::Class;
 use highwater_protocol::{Offset, Time, order};
 use highwater_sim::ledger::Interval;
 use highwater_sim::{Process, ReplicaHistory, Role, Series};

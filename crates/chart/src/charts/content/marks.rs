@@ -5,7 +5,7 @@ use crate::charts::model::{Gap, Marks, Plot, Subject, overlap, split};
 use crate::harm::{self, Label, Point};
 use crate::look::Tone;
 use crate::scale::length_label;
-use crate::scene::Class;
+use crate::shapes::Class;
 use crate::words::says;
 use highwater_protocol::order;
 use highwater_sim::ledger::harms::{Kind, Owner};

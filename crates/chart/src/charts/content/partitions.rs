@@ -9,7 +9,7 @@ use crate::charts::model::{
 use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::scale::length_label;
-use crate::scene::Class;
+use crate::shapes::Class;
 use crate::topics::ordinary;
 use crate::words::{listed, says};
 use highwater_protocol::{PartitionId, Time, order};

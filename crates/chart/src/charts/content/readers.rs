@@ -6,7 +6,7 @@ use crate::charts::model::{Band, Lane, Row, Title, Value, bands, covers, cut, ed
 use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::scale::length_label;
-use crate::scene::Class;
+use crate::shapes::Class;
 use crate::words::listed;
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::transaction::{Decision, TransactionState};

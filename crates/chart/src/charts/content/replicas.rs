@@ -7,7 +7,7 @@ use crate::charts::model::{
 use crate::frame::Frame;
 use crate::names::Names;
 use crate::options::PanelKind;
-use crate::scene::Class;
+use crate::shapes::Class;
 use crate::words::{band_names, listed};
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::Action;

@@ -1,7 +1,7 @@
 //! The states that a replica goes through, and what they are called.
 
 use crate::frame::Frame;
-use crate::scene::Class;
+use crate::shapes::Class;
 use crate::words::{band_names, listed};
 use highwater_protocol::{Event, LeaderEpoch, Time};
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};

@@ -5,7 +5,7 @@ use crate::charts::content::faults::{self, Fault};
 use crate::charts::overlay::FaultName;
 use crate::frame::Frame;
 use crate::look::LANE_TIGHT;
-use crate::scene::{Anchor, Class, Rect, Shape};
+use crate::shapes::{Anchor, Class, Rect, Shape};
 
 pub(crate) const HEIGHT: f64 = LANE_TIGHT;
 /// Half the width of a tick's place.

@@ -5,7 +5,7 @@ use crate::charts::model::{Isr, Members, Texts, overlap, split};
 use crate::frame::Frame;
 use crate::look::LANE_TIGHT;
 use crate::scale::ValueScale;
-use crate::scene::{Class, Rect, Shape};
+use crate::shapes::{Class, Rect, Shape};
 use crate::words::says;
 use highwater_protocol::NodeId;
 use highwater_words::{ChartTexts, count};

@@ -6,7 +6,7 @@ use crate::account::Records;
 use crate::charts::model::{Gap, Marks};
 use crate::frame::Frame;
 use crate::look::{LINE, Tone};
-use crate::scene::{Anchor, Class, Rect, Shape};
+use crate::shapes::{Anchor, Class, Rect, Shape};
 use crate::words::says;
 
 /// Around a label's text, and from there to what it is about.

@@ -5,7 +5,7 @@ use crate::charts::model::{Band, Lane, Summary, split};
 use crate::frame::Frame;
 use crate::look::LOSS;
 use crate::options::PanelKind;
-use crate::scene::{Class, Rect, Shape};
+use crate::shapes::{Class, Rect, Shape};
 use crate::words::says;
 use highwater_protocol::NodeId;
 use highwater_words::count;

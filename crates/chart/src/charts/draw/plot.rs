@@ -9,7 +9,7 @@ use crate::frame::Frame;
 use crate::look::{LINE, LOSS};
 use crate::pyramid::SeriesKey;
 use crate::scale::ValueScale;
-use crate::scene::{Class, Rect, Shape};
+use crate::shapes::{Class, Rect, Shape};
 use highwater_protocol::Time;
 
 pub(super) type Points = Vec<(f64, f64)>;

@@ -6,7 +6,7 @@ use super::plot::grid;
 use crate::charts::model::split;
 use crate::frame::Frame;
 use crate::scale::ValueScale;
-use crate::scene::{Class, Glyph, Rect, Shape};
+use crate::shapes::{Class, Glyph, Rect, Shape};
 use highwater_sim::PartitionHistory;
 use highwater_words::count;
 

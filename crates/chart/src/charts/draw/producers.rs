@@ -5,7 +5,7 @@ use crate::frame::Frame;
 use crate::look::text::text_width;
 use crate::look::{LINE, SMALL};
 use crate::scale::ValueScale;
-use crate::scene::{Anchor, Class, Rect, Shape};
+use crate::shapes::{Anchor, Class, Rect, Shape};
 use highwater_protocol::Time;
 use highwater_sim::{History, Series};
 use highwater_words::count as thousands;

@@ -4,7 +4,7 @@ use super::{baseline, fitting};
 use crate::charts::model::{Line, Plot, Row, Title};
 use crate::frame::Frame;
 use crate::look::LINE;
-use crate::scene::{Anchor, Class, Rect, Shape};
+use crate::shapes::{Anchor, Class, Rect, Shape};
 use highwater_protocol::order;
 use highwater_words::count;
 use std::cmp::Reverse;

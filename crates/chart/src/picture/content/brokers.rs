@@ -5,7 +5,7 @@ use crate::look::Tone;
 use crate::picture::parts::Part;
 use crate::readout::ReplicaReadout;
 use crate::scale::length_label;
-use crate::scene::Class;
+use crate::shapes::Class;
 use highwater_protocol::{Micros, NodeId};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::probe::Countdown;

@@ -3,7 +3,7 @@
 use super::{Card, Instant, Member, Note, Rank};
 use crate::look::Tone;
 use crate::picture::parts::Part;
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use highwater_protocol::NodeId;
 
 impl Instant<'_> {

@@ -5,7 +5,7 @@ use super::{Instant, Note, Rank, State};
 use crate::look::Tone;
 use crate::picture::facts::grid::Grid;
 use crate::picture::parts::Part;
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{NodeId, PartitionId, order};
 use highwater_sim::Process;

@@ -7,8 +7,8 @@ use crate::picture::facts::Facts;
 use crate::picture::facts::cast::{Cast, Role};
 use crate::picture::pace::SECOND;
 use crate::picture::parts::Part;
-use crate::picture::scene::Node;
-use crate::picture::{Flow, Motion, names};
+use crate::picture::rendered::Node;
+use crate::picture::{ClusterPicture, Motion, names};
 use crate::readout::{Readout, readout};
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
@@ -18,7 +18,7 @@ use highwater_sim::{PartitionHistory, Process, Run};
 use highwater_words::FlowTexts;
 
 pub struct Instant<'a> {
-    pub flow: &'a Flow,
+    pub flow: &'a ClusterPicture,
     pub run: &'a Run,
     pub facts: &'a Facts,
     pub cast: &'a Cast,
@@ -30,7 +30,7 @@ pub struct Instant<'a> {
 
 impl<'a> Instant<'a> {
     pub fn new(
-        (flow, run): (&'a Flow, &'a Run),
+        (flow, run): (&'a ClusterPicture, &'a Run),
         (facts, cast): (&'a Facts, &'a Cast),
         probe: &'a Probe<'a>,
         (time, motion): (Time, &'a Motion),

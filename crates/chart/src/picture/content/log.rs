@@ -7,7 +7,7 @@ use crate::picture::Motion;
 use crate::picture::facts::cast::Refusal;
 use crate::picture::pace::SECOND;
 use crate::picture::parts::Part;
-use crate::picture::scene::Party;
+use crate::picture::rendered::Party;
 use crate::picture::trips::{Kind, Trip};
 use crate::readout::ReplicaReadout;
 use highwater_protocol::{Micros, NodeId, Offset};

@@ -5,7 +5,7 @@ use super::{Card, Instant, Note, Rank, seconds};
 use crate::look::Tone;
 use crate::picture::facts::cast::Writer;
 use crate::picture::parts::Part;
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use crate::scale::length_label;
 
 use highwater_protocol::{Acks, Micros};

@@ -3,7 +3,7 @@
 use super::{Card, Instant, Note, Rank};
 use crate::look::Tone;
 use crate::picture::facts::cast::Program;
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use highwater_words::{count, texts};
 
 impl Instant<'_> {

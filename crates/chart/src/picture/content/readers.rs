@@ -5,7 +5,7 @@ use super::{Card, Instant, Member, Note, Rank};
 use crate::look::Tone;
 use crate::picture::facts::cast::Reader;
 use crate::picture::parts::Part;
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use crate::readout::{GroupReadout, groups_at};
 use highwater_protocol::NodeId;
 use highwater_protocol::group::GroupProtocol;

@@ -8,9 +8,9 @@ use crate::picture::caption::TOLD_MAX;
 use crate::picture::content::{Instant, seconds};
 use crate::picture::pace::SECOND;
 use crate::picture::parts::Part;
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use crate::picture::sketch::{Layer, Pen};
-use crate::scene::Anchor;
+use crate::shapes::Anchor;
 use crate::svg::Num;
 
 impl Canvas<'_> {

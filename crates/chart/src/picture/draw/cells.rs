@@ -5,7 +5,7 @@ use crate::look::{CELL, COLUMN, LARGE, SMALL, Tone};
 use crate::picture::content::{Instant, Row, State};
 use crate::picture::layout::folds::{Folds, labels};
 use crate::picture::sketch::{Layer, Pen, path, rounded};
-use crate::scene::Rect;
+use crate::shapes::Rect;
 use crate::svg::Num;
 use highwater_protocol::Offset;
 

@@ -10,9 +10,9 @@ use crate::picture::facts::grid::Grid;
 use crate::picture::facts::rack_of;
 use crate::picture::layout::Table;
 use crate::picture::parts::Part;
-use crate::picture::scene::{Node, Target};
+use crate::picture::rendered::{Node, Target};
 use crate::picture::sketch::{Layer, Pen, rounded};
-use crate::scene::{Anchor, Rect};
+use crate::shapes::{Anchor, Rect};
 use highwater_protocol::{NodeId, PartitionId};
 
 impl Table {

@@ -6,7 +6,7 @@ use crate::look::{CHIP, LARGE, SMALL, Tone};
 use crate::picture::content::{Note, Rank};
 use crate::picture::layout::Pane;
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
-use crate::scene::{Anchor, Rect};
+use crate::shapes::{Anchor, Rect};
 use crate::svg::Num;
 
 /// The room for a countdown's pie.

@@ -8,10 +8,10 @@ use crate::picture::content::{Instant, Log, Note, Rank, Row};
 use crate::picture::layout::Pane;
 use crate::picture::layout::folds::Folds;
 use crate::picture::parts::Part;
-use crate::picture::scene::{Node, Target};
+use crate::picture::rendered::{Node, Target};
 use crate::picture::sketch::{Layer, rounded};
 use crate::picture::trips::Trip;
-use crate::scene::Rect;
+use crate::shapes::Rect;
 use crate::words::band_name;
 use highwater_words::count;
 

@@ -4,9 +4,9 @@ use super::labels::Line;
 use super::pane::Placed;
 use super::{Canvas, around};
 use crate::look::{COLUMN, SMALL};
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
-use crate::scene::Rect;
+use crate::shapes::Rect;
 use crate::svg::Num;
 use highwater_protocol::NodeId;
 

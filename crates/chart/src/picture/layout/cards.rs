@@ -5,7 +5,7 @@ use super::{EDGE, NARROW};
 use crate::look::text::text_width;
 use crate::look::{CHIP, CHIP_GAP, LINE, SMALL};
 use crate::picture::facts::cast::Role;
-use crate::scene::Rect;
+use crate::shapes::Rect;
 
 pub const CARD_PADDING: f64 = 10.0;
 /// The height of a card's title.

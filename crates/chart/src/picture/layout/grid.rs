@@ -4,7 +4,7 @@ use super::{EDGE, NARROW, Needs, Step};
 use crate::look::{CHIP, CONTROL, LABELS, ROW, ROW_LEAST};
 use crate::picture::facts::grid::Grid;
 use crate::picture::parts::Part;
-use crate::scene::Rect;
+use crate::shapes::Rect;
 
 /// The least width of a column, which a word needs, and the greatest.
 const COLUMN: (f64, f64) = (46.0, 104.0);

@@ -4,12 +4,12 @@ use super::NARROW;
 use super::cards::chip_rows;
 use crate::look::SMALL;
 use crate::look::text::text_width;
-use crate::picture::Flow;
+use crate::picture::ClusterPicture;
 use crate::picture::facts::cast::Role;
 use crate::picture::facts::grid::Grid;
 use crate::picture::facts::{Facts, Form, is_touched, rack_of};
 use crate::picture::parts::{Part, Parts};
-use crate::picture::scene::Node;
+use crate::picture::rendered::Node;
 use crate::program::commits;
 use highwater_protocol::{NodeId, order};
 use highwater_sim::Run;
@@ -60,7 +60,10 @@ pub(super) struct ReaderNeeds {
 
 impl<'a> Needs<'a> {
     /// With a run from `before`, the logs are the chosen one of each.
-    pub fn new((flow, run): (&'a Flow, &Run), before: Option<(&Flow, &Run)>) -> Needs<'a> {
+    pub fn new(
+        (flow, run): (&'a ClusterPicture, &Run),
+        before: Option<(&ClusterPicture, &Run)>,
+    ) -> Needs<'a> {
         let logs: Vec<(&Facts, &Run)> = match before {
             Some((other, earlier)) => vec![(other.chosen(), earlier), (flow.chosen(), run)],
             None => flow.logs.iter().map(|own| (own, run)).collect(),
@@ -128,7 +131,7 @@ impl<'a> Needs<'a> {
     }
 }
 
-fn cards(flow: &Flow, run: &Run) -> Vec<CardNeeds> {
+fn cards(flow: &ClusterPicture, run: &Run) -> Vec<CardNeeds> {
     let (cast, mut all) = (&flow.cast, Vec::new());
     let mut add = |is_shown: bool, role, buttons, lines| {
         all.extend(is_shown.then_some(CardNeeds { role, buttons, lines }));
@@ -159,7 +162,7 @@ fn cards(flow: &Flow, run: &Run) -> Vec<CardNeeds> {
 }
 
 impl LogNeeds {
-    fn new(flow: &Flow, own: &Facts, run: &Run) -> LogNeeds {
+    fn new(flow: &ClusterPicture, own: &Facts, run: &Run) -> LogNeeds {
         let scripted = own.cast.readers.iter().map(|it| ReaderNeeds {
             is_group: it.group.is_some(),
             misreads: it.skipped.len() + it.repeated.len() + it.missed.len() > 0,

@@ -5,7 +5,7 @@ use super::needs::{LogNeeds, Needs};
 use super::{EDGE, NARROW, Step};
 use crate::look::{COLUMN, CONTROL, LABELS};
 use crate::picture::parts::Part;
-use crate::scene::Rect;
+use crate::shapes::Rect;
 use highwater_protocol::{NodeId, order};
 
 /// The least height of a row that has a line for notes below its cells.

@@ -2,7 +2,7 @@
 //! its parts can be clicked.
 
 use crate::cover::Severity;
-use crate::scene::Rect;
+use crate::shapes::Rect;
 use highwater_protocol::{NodeId, Offset, PartitionId};
 
 /// Where a message comes from or goes to. Clients are named by their index in the schedule.
@@ -66,7 +66,7 @@ pub struct Target {
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Scene {
+pub struct RenderedCluster {
     /// An `<svg>` element for a page that has the rules of `picture/style.css`.
     pub svg: String,
     /// More than was asked for if the picture doesn't fit into that.

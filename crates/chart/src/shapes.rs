@@ -9,7 +9,7 @@ use highwater_words::Lang;
 
 /// A picture: what [`svg::render`](crate::svg::render) writes down, and where things are.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Picture {
+pub struct Chart {
     /// Width in CSS pixels.
     pub width: f64,
     /// Height in CSS pixels.
@@ -25,7 +25,7 @@ pub struct Picture {
     pub items: Vec<Item>,
 }
 
-impl Picture {
+impl Chart {
     /// From the top of the first panel to the bottom of the last: where a cursor line belongs.
     pub fn plot(&self) -> Rect {
         let top = self.panels.first().map_or(0.0, |p| p.rect.y);
