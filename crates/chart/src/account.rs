@@ -3,18 +3,21 @@
 pub(crate) mod groups;
 pub(crate) mod health;
 mod leaders;
+mod outages;
 mod point;
 
 use crate::harm::Point;
 use crate::observed::Observed;
 use groups::GroupAccount;
 use health::Groups;
+use highwater_explain::diagnosis::{Diagnosis, OutagePhase};
+use highwater_explain::why::Why;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::ledger::harms::{Harms, Kind};
-use highwater_sim::ledger::{
-    DELAY, Interval, Outages, RecordRun, TransactionFate, clipped, merged,
-};
+use highwater_sim::ledger::{DELAY, Interval, RecordRun, TransactionFate};
 use highwater_sim::{History, Ledger, Run};
+pub(crate) use outages::{Outage, Outages, bands};
+use std::sync::OnceLock;
 
 /// The lost records, the records at risk, the outages and the health of a run's partitions, as its
 /// [`Ledger`] has them.
@@ -27,6 +30,15 @@ pub struct Account {
     pub(crate) partitions: Vec<PartitionAccount>,
     pub(crate) groups: Groups,
     pub(crate) point: Option<Point>,
+    diagnosed: OnceLock<Diagnosed>,
+}
+
+/// What the charts show of the diagnosis. A page has that a little later than the harms.
+#[derive(Clone, Debug)]
+struct Diagnosed {
+    phases: Vec<OutagePhase>,
+    /// By their place in the schedule; ascending.
+    harmful_actions: Vec<u32>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -48,9 +60,10 @@ pub(crate) struct PartitionAccount {
     pub aborted: Vec<Records>,
     pub hanging: Vec<Records>,
     pub exposed: Vec<Records>,
-    /// Ascending and apart, as are those of reads.
-    pub no_writes: Vec<Outage>,
-    pub no_reads: Vec<Outage>,
+    pub no_writes: Outages,
+    pub no_reads: Outages,
+    /// It had fewer in sync than the minimum, and a producer with acks=all writes to its topic.
+    pub refusing: Vec<Interval>,
     /// The consumer groups that read it, the one that fared worst first.
     pub groups: Vec<GroupAccount>,
     /// There was no leader, or its process didn't serve.
@@ -77,21 +90,35 @@ pub(crate) struct Records {
     pub until: Time,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Outage {
-    pub interval: Interval,
-    /// The producers or readers that had it, by index; none if all of the partition's did. Readers
-    /// are the consumers, and after them the groups.
-    pub only: Vec<usize>,
-}
-
 impl Account {
     /// `ledger` is that of `run` as far as it has come.
     pub fn new(run: &Run, ledger: &Ledger) -> Account {
-        Account::with_harms(run, ledger, &Harms::new(run, ledger))
+        let harms = Harms::new(run, ledger);
+        let account = Account::with_harms(run, ledger, &harms);
+        if harms.iter().any(|harm| harm.kind.is_wait()) {
+            account.explain(&Why::with(run, ledger).diagnosis());
+        }
+        account
     }
 
-    /// Internal: the same with the harms of the run's diagnosis.
+    /// Internal: adds the phases of the outages, and which faults did the harm.
+    #[doc(hidden)]
+    pub fn explain(&self, diagnosis: &Diagnosis) {
+        self.diagnosed.get_or_init(|| Diagnosed {
+            phases: diagnosis.phases(),
+            harmful_actions: diagnosis.harmful_actions(),
+        });
+    }
+
+    pub(crate) fn phases(&self) -> &[OutagePhase] {
+        self.diagnosed.get().map_or(&[], |own| &own.phases)
+    }
+
+    pub(crate) fn is_harmful(&self, action: u32) -> bool {
+        self.diagnosed.get().is_some_and(|own| own.harmful_actions.binary_search(&action).is_ok())
+    }
+
+    /// Internal: the same with the harms of the run's diagnosis, and nothing else of it yet.
     #[doc(hidden)]
     pub fn with_harms(run: &Run, ledger: &Ledger, harms: &Harms) -> Account {
         let (history, schedule) = (run.history(), run.schedule());
@@ -145,9 +172,10 @@ impl Account {
             .chain([&mut own.reordered, &mut own.aborted, &mut own.hanging, &mut own.exposed])
             .for_each(join);
             own.is_written = !writers[index].is_empty();
-            own.no_writes = outages(id, &writers[index], &|i| &ledger.producers[i].outages);
+            own.refusing = outages::below_minimum(run, &history.partitions[index]);
+            own.no_writes = Outages::new(id, &writers[index], &|i| &ledger.producers[i].outages);
             readers[index].extend(own.groups.iter().map(|it| ledger.consumers.len() + it.group));
-            own.no_reads = outages(id, &readers[index], &of_reader);
+            own.no_reads = Outages::new(id, &readers[index], &of_reader);
         }
         let point = Point::of(run, ledger, harms);
         point.iter().for_each(|point| point::enter(point, run, ledger, &mut partitions));
@@ -155,13 +183,18 @@ impl Account {
             groups: Groups::new(run, ledger, &partitions, harms, point.as_ref()),
             partitions,
             point,
+            diagnosed: OnceLock::new(),
         }
     }
 
     /// That of a real cluster, of whose records nothing is known.
     pub(crate) fn observed(history: &History, observed: &Observed, window: Interval) -> Account {
         let partitions = vec![PartitionAccount::default(); history.partitions.len()];
-        Account { groups: Groups::observed(history, observed, window), partitions, point: None }
+        Account {
+            groups: Groups::observed(history, observed, window),
+            partitions,
+            ..Account::default()
+        }
     }
 
     /// The same for a caller that has no other use for the ledger.
@@ -264,26 +297,4 @@ fn join(all: &mut Vec<Records>) {
         }
         is_same
     });
-}
-
-/// When any of the `clients` of a partition had an outage there.
-fn outages<'a>(
-    partition: PartitionId,
-    clients: &[usize],
-    of: &dyn Fn(usize) -> &'a Outages,
-) -> Vec<Outage> {
-    let own = |client: usize| {
-        let all = &of(client).partitions;
-        all.binary_search_by_key(&partition, |(id, _)| *id).map_or(&[][..], |i| &all[i].1)
-    };
-    let any = merged(clients.iter().flat_map(|client| own(*client)).copied().collect());
-    let outage = |interval| {
-        let mut only = clients.to_vec();
-        only.retain(|client| clipped(own(*client), interval).next().is_some());
-        if only.len() == clients.len() {
-            only.clear();
-        }
-        Outage { interval, only }
-    };
-    any.into_iter().map(outage).collect()
 }

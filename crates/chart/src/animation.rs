@@ -104,7 +104,8 @@ impl Film {
     fn keep(&mut self, token: Token, (from, to): (Time, Time)) {
         let name = |trip: &Trip| (trip.kind, trip.request, trip.sent());
         let is_same = |own: &Token| {
-            (name(&own.trip), own.way, &own.markup) == (name(&token.trip), token.way, &token.markup)
+            (name(&own.trip), &own.way, &own.markup)
+                == (name(&token.trip), &token.way, &token.markup)
         };
         match self.tokens.iter_mut().find(|(own, shown)| shown.1 == from && is_same(own)) {
             Some((_, shown)) => shown.1 = to,
@@ -146,8 +147,8 @@ impl Film {
 }
 
 fn travel(timeline: &Timeline, token: &Token, (from, to): (Time, Time)) -> String {
-    let (trip, [start, end]) = (&token.trip, token.way);
-    let way = format!("M{} {}L{} {}", Num(start.0), Num(start.1), Num(end.0), Num(end.1));
+    let corners = token.way.iter().map(|(x, y)| format!("{} {}", Num(*x), Num(*y)));
+    let (trip, way) = (&token.trip, format!("M{}", Vec::from_iter(corners).join("L")));
     let (first, last) = (timeline.wall(from), timeline.wall(to));
     if first == last {
         return String::new();

@@ -3,6 +3,7 @@
 use crate::account::Account;
 use crate::charts::Extras;
 use crate::charts::overlay::Overlay;
+use crate::claims::{Labeler, Statement};
 use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::names::Names;
@@ -14,7 +15,8 @@ use crate::scale::{TimeAxis, ValueScale, time_label};
 use crate::shapes::{Anchor, Chart, Class, Item, Shape};
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Schedule};
-use highwater_words::ChartTexts;
+use highwater_words::{ChartTexts, Wordings};
+use std::rc::Rc;
 
 /// Pictures narrower than this use short names.
 const COMPACT_BELOW: f64 = 560.0;
@@ -43,6 +45,7 @@ pub(crate) struct Frame<'a> {
     pub overlay: Overlay,
     /// For the series of an earlier run.
     pub earlier: Cache,
+    pub labeler: Rc<Labeler<'a>>,
 }
 
 impl<'a> Frame<'a> {
@@ -89,6 +92,7 @@ impl<'a> Frame<'a> {
             picture,
             overlay: Overlay::default(),
             earlier: Cache::default(),
+            labeler: Rc::new(Labeler::new(names, options.language)),
         };
         frame.picture.title = frame.title();
         frame
@@ -99,14 +103,15 @@ impl<'a> Frame<'a> {
         (self.picture.axis.from, self.end)
     }
 
+    /// The words for something that is true during a span, in the chosen partition.
+    pub fn claim(&self, span: (Time, Time), statement: impl Into<Statement>) -> Wordings {
+        let id = self.partition.map_or(self.options.partition, |own| own.partition);
+        self.labeler.label(id, span, statement.into())
+    }
+
     /// A broker's name as the gutter has room for.
     pub fn broker_name(&self, broker: NodeId) -> String {
         if self.compact { broker.to_string() } else { self.words.broker(&broker.to_string()) }
-    }
-
-    /// Whether the run has consumer groups. "Committed" alone could then mean records or offsets.
-    pub fn has_groups(&self) -> bool {
-        !self.names.history.groups.is_empty() || !self.names.history.program.commits.is_empty()
     }
 
     /// An axis below the last panel, and faint lines up to `top`.

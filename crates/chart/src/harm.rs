@@ -1,11 +1,14 @@
 //! The one point of a drawing: the harm of the verdict's first line, with the verdict's figure.
 
+use crate::claims::Amount;
 use crate::look::Tone;
-use highwater_explain::message::figures::{rough_duration, short_instant};
-use highwater_protocol::{Micros, PartitionId, Time};
+use crate::names::Names;
+use highwater_protocol::{Micros, PartitionId, Time, order};
 use highwater_sim::ledger::harms::{Aspect, Figure, Harm, Harms, Kind, Owner, Part, Severity};
+use highwater_sim::ledger::{merged, total};
+use highwater_sim::schedule::ProducerSpec;
 use highwater_sim::{Ledger, Run};
-use highwater_words::{ChartTexts, Lang, count};
+use highwater_words::ChartTexts;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug)]
@@ -17,15 +20,6 @@ pub(crate) struct Point {
     pub onsets: Vec<Time>,
     /// The partition with the largest share.
     pub worst: Option<PartitionId>,
-}
-
-#[derive(Clone, Debug)]
-pub(crate) struct Label {
-    /// The longest first.
-    pub texts: Vec<String>,
-    pub tone: Tone,
-    /// From when on it is true.
-    pub since: Time,
 }
 
 impl Point {
@@ -46,36 +40,47 @@ impl Point {
         all.filter(move |(part, _)| id.is_none() || part.partition.or(id) == id)
     }
 
-    /// What to call the harm in a partition, or in all. `None` if that has no share in it.
-    pub fn label(&self, partition: Option<PartitionId>, lang: Lang) -> Option<Label> {
-        let (words, kind) = (highwater_words::chart(lang), self.harm.kind);
-        let since = self.parts(partition).map(|(_, onset)| onset).min()?;
-        let share: u64 = self.parts(partition).map(|(part, _)| part.amount).sum();
-        let mut texts = match (&self.figure, self.figure.length(kind)) {
+    /// From when on the harm is true of a partition, or of any. `None` if that has no share in it.
+    pub fn since(&self, partition: Option<PartitionId>) -> Option<Time> {
+        self.parts(partition).map(|(_, onset)| onset).min()
+    }
+
+    /// Its figure in a partition, or in all. `band` is the length of the time that a label is on.
+    pub fn amount(&self, partition: Option<PartitionId>, band: Option<Micros>) -> Amount {
+        let kind = self.harm.kind;
+        match (&self.figure, self.figure.length(kind)) {
+            (_, Some(length)) if !kind.is_time() => {
+                Amount::Time { all: length, is_sum: false, band: None }
+            }
             (_, Some(length)) => {
                 let own = partition.or(self.worst);
-                let length = rough_duration(if own == self.worst { length } else { Micros(share) });
-                let text = name(kind, &length, words);
-                let sum = (self.parts(own).count() > 1).then(|| words.mark_in_all(&text));
-                sum.into_iter().chain([text, length]).collect()
+                let times = merged(self.parts(own).map(|(part, _)| part.when).collect());
+                let all = if own == self.worst { length } else { total(&times) };
+                Amount::Time { all, is_sum: times.len() > 1 && band < Some(all), band }
             }
-            (Figure::StoppedSince { since, .. }, _) => {
-                vec![words.mark_stopped(&short_instant(*since))]
-            }
+            (Figure::StoppedSince { since, .. }, _) => Amount::Since(*since),
             (Figure::Offsets { high: offset, .. } | Figure::Loop { offset, .. }, _) => {
-                vec![name(kind, &count(*offset), words)]
+                Amount::Offset(*offset)
             }
-            (Figure::NoWrites, _) => Vec::new(),
+            (Figure::NoWrites, _) => Amount::Everything,
             (Figure::Amount(_) | Figure::Error { .. } | Figure::Outages { .. }, _) => {
-                let [all, own] = [self.harm.amount(), share].map(|n| name(kind, &count(n), words));
-                let both = (all != own).then(|| words.mark_share(&all, &count(share)));
-                both.into_iter().chain([own]).collect()
+                let here = self.parts(partition).map(|(part, _)| part.amount).sum();
+                Amount::Count { here, all: self.harm.amount() }
             }
-        };
-        if matches!(self.figure, Figure::StoppedSince { .. } | Figure::NoWrites) {
-            texts.push(words.mark_no_writes.to_owned());
         }
-        Some(Label { texts, tone: tone(kind), since })
+    }
+
+    /// The producers whose writes stopped in a partition or in any, if others there were spared.
+    pub fn stopped_producers(&self, id: Option<PartitionId>, names: Names) -> Vec<usize> {
+        let stopped = order::distinct(self.parts(id).map(|(part, _)| usize::from(part.of)));
+        let own = id.and_then(|id| names.history.partition(id));
+        let writes_there = |spec: &&ProducerSpec| {
+            own.is_none_or(|own| {
+                spec.topic == own.topic.0 && spec.partition.is_none_or(|it| it == own.index)
+            })
+        };
+        let all = names.schedule.producers.iter().filter(writes_there).count();
+        if self.harm.kind == Kind::Writes && stopped.len() < all { stopped } else { Vec::new() }
     }
 }
 

@@ -36,14 +36,18 @@
 mod account;
 mod animation;
 mod charts;
+#[doc(hidden)]
+pub mod claims;
 mod columns;
 mod comparison;
 mod cover;
+mod falls;
 mod figure;
 mod frame;
 mod harm;
 mod hit;
 mod legend;
+mod links;
 mod look;
 mod messages;
 mod names;
@@ -59,6 +63,7 @@ mod shapes;
 mod signs;
 mod slide;
 pub mod svg;
+mod terms;
 mod topics;
 mod words;
 
@@ -86,6 +91,8 @@ pub use options::{Options, PanelKind};
 #[doc(hidden)]
 pub use picture::parts::Parts;
 #[doc(hidden)]
+pub use picture::promise::Promise;
+#[doc(hidden)]
 pub use picture::rendered::{Caption, Node, Party, RenderedCluster, Target};
 #[doc(hidden)]
 pub use picture::steps::Step;
@@ -99,6 +106,8 @@ pub use slide::slide;
 #[doc(hidden)]
 pub use slide::slide_with;
 pub use svg::Theme;
+#[doc(hidden)]
+pub use terms::Term;
 pub use topics::first_partition;
 pub use words::band_name;
 

@@ -27,6 +27,11 @@ impl<'a> Names<'a> {
         }
     }
 
+    /// Whether the run has consumer groups. "Committed" alone could then mean records or offsets.
+    pub fn has_groups(&self) -> bool {
+        !self.history.groups.is_empty() || !self.history.program.commits.is_empty()
+    }
+
     /// A topic's name: those of the start come first, then those created, in order.
     pub fn topic(&self, topic: TopicId) -> &'a str {
         self.schedule.topic_name(topic)

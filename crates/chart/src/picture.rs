@@ -18,6 +18,7 @@ pub(crate) mod moments;
 mod nodes;
 pub(crate) mod pace;
 pub(crate) mod parts;
+pub(crate) mod promise;
 pub(crate) mod rendered;
 pub(crate) mod sketch;
 pub(crate) mod steps;
@@ -133,8 +134,8 @@ impl ClusterPicture {
     /// of the longest outage, else the end. It is never before the verdict's harm.
     #[doc(hidden)]
     pub fn telling(&self, (from, to): (Time, Time)) -> Time {
-        let harm = self.point.as_ref().and_then(|point| point.label(None, self.lang));
-        let since = harm.map(|harm| harm.since).filter(|since| *since <= to).unwrap_or(from);
+        let since = self.point.as_ref().and_then(|point| point.since(None));
+        let since = since.filter(|since| *since <= to).unwrap_or(from);
         let lasting = self.point.as_ref().filter(|point| point.harm.kind.is_time());
         let outages: Vec<_> = match lasting {
             Some(point) => point.harm.parts.iter().map(|part| part.when).collect(),

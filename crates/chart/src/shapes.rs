@@ -192,6 +192,9 @@ highwater_words::words! {
         /// A disk that is large enough for a small cross on it.
         Badge = "m-6.5 0a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0z",
         SmallCross = "m-2.5-2.5l5 5m0-5l-5 5",
+        /// A disk that is large enough for a digit.
+        #[doc(hidden)]
+        LargeDisk = "m-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0z",
     }
 }
 
@@ -468,6 +471,17 @@ highwater_words::words! {
         /// That the harm of an earlier run is gone.
         #[doc(hidden)]
         CureLabel = "t-ok",
+        /// A leader that none of its followers can reach.
+        #[doc(hidden)]
+        CutLeader = "b-cl",
+        /// The disk with the number of an outage's phase.
+        #[doc(hidden)]
+        PhaseBadge = "ph",
+        #[doc(hidden)]
+        PhaseNumber = "t-ph",
+        /// Where the high watermark falls.
+        #[doc(hidden)]
+        FallMark = "m-fl",
     }
 }
 
@@ -486,7 +500,7 @@ impl Class {
         let names = [Heading, SideTitle, FaultLabel, ActionLabel, IsrLabel, BelowMinLabel];
         let lines = [EndName, EndNameStrong, GroupEndName, CutLabel, MessageKeyLabel];
         let harms = [LostLabel, HarmLabel, RepeatedLabel, CureLabel];
-        let lesser = [FailedLabel, WarningLabel, GroupName];
+        let lesser = [FailedLabel, WarningLabel, GroupName, PhaseNumber];
         [&names[..], &lines, &harms, &lesser].iter().any(|all| all.contains(&self))
     }
 

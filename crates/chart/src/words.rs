@@ -1,15 +1,16 @@
 //! The texts of a picture.
 
 use crate::shapes::Class;
-use highwater_words::{ChartTexts, Lang, LegendTexts};
+use highwater_words::{ChartTexts, Lang, LegendTexts, Wordings};
 use std::fmt::Display;
 
 /// A band of a replica's row: what it is called, and what it means.
 pub(crate) type Band = (Class, fn(&ChartTexts) -> &'static str, fn(&LegendTexts) -> &'static str);
 
 /// Every band but `Class::Mixed`, whose name includes a number.
-pub(crate) const BANDS: [Band; 18] = [
+pub(crate) const BANDS: [Band; 19] = [
     (Class::Leader, |t| t.leader, |t| t.leader),
+    (Class::CutLeader, |t| t.cut_leader, |t| t.cut_leader),
     (Class::InSync, |t| t.in_sync, |t| t.in_sync),
     (Class::CutInSync, |t| t.cut_in_sync, |t| t.cut_in_sync),
     (Class::Deposed, |t| t.lane_deposed, |t| t.lane_deposed),
@@ -31,16 +32,26 @@ pub(crate) const BANDS: [Band; 18] = [
 
 /// What a band of `class` is called: the longest text first; empty for what is
 /// no band. A mixed band is named after its number of `changes`.
-pub(crate) fn band_names(words: &ChartTexts, class: Class, changes: &str) -> Vec<String> {
-    let split = |names: &str| names.split('|').map(str::to_owned).collect();
+pub(crate) fn band_names(words: &ChartTexts, class: Class, changes: &str) -> Wordings {
     match class {
-        Class::Mixed => split(&words.mixed(changes)),
-        _ => split(fixed_names(words, class)),
+        Class::Mixed => words.mixed_wordings(changes),
+        Class::InSync => words.in_sync_wordings(),
+        Class::CutInSync => words.cut_in_sync_wordings(),
+        Class::Deposed => words.lane_deposed_wordings(),
+        Class::OutOfSync => words.out_of_sync_wordings(),
+        Class::DownLeader => words.down_leader_wordings(),
+        Class::DownInSync => words.down_in_sync_wordings(),
+        Class::PausedLeader => words.paused_leader_wordings(),
+        Class::PausedInSync => words.paused_in_sync_wordings(),
+        Class::StartingInSync => words.starting_in_sync_wordings(),
+        Class::Fenced => words.fenced_wordings(),
+        Class::CutLeader => words.cut_leader_wordings(),
+        _ => fixed_name(words, class).into(),
     }
 }
 
-/// The names of one of the [`BANDS`], separated by `|`.
-fn fixed_names(words: &ChartTexts, class: Class) -> &'static str {
+/// The longest name of one of the [`BANDS`].
+fn fixed_name(words: &ChartTexts, class: Class) -> &'static str {
     let band = BANDS.iter().find(|(band, ..)| *band == class);
     band.map_or("", |(_, name, _)| name(words))
 }
@@ -59,6 +70,6 @@ pub(crate) fn listed(words: &ChartTexts, one: impl Display, other: impl Display)
 pub fn band_name(class: Class, lang: Lang) -> &'static str {
     match class {
         Class::Mixed => highwater_words::legend(lang).mixed,
-        _ => fixed_names(highwater_words::chart(lang), class).split('|').next().unwrap_or_default(),
+        _ => fixed_name(highwater_words::chart(lang), class),
     }
 }

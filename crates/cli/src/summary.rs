@@ -179,9 +179,7 @@ fn state(of: &RegistrationReport, id: u16, broker: Option<&BrokerReport>, style:
         Some(Process::Stopping) => Some(x.stopping),
         Some(Process::Down) => Some(x.down),
     };
-    // The charts have shorter words behind the first, for narrow places.
-    let words = [Some(role), process].into_iter().flatten();
-    let words: Vec<&str> = words.filter_map(|text| text.split('|').next()).collect();
+    let words: Vec<&str> = [Some(role), process].into_iter().flatten().collect();
     words.join(style.texts().verdict.list)
 }
 

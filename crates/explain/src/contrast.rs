@@ -17,6 +17,7 @@ use highwater_protocol::{Micros, order};
 use highwater_scenario::secrets::mask;
 use highwater_sim::{Ledger, Outcome, Run};
 use highwater_words::Lang;
+use parting::Difference;
 use std::cmp::Ordering;
 
 /// In one cell, further changes of the script are only counted.
@@ -48,6 +49,7 @@ pub struct Contrast {
     pub summaries: [Summary; 2],
     /// The first instant at which a fault, a leader, an ISR or a harm differs.
     pub parting: Option<Time>,
+    difference: Option<Difference>,
     fate: Option<Fate>,
     /// Whether a client that did anything in the earlier run does nothing in the later one.
     lacks_clients: bool,
@@ -65,14 +67,15 @@ fn clients(side: Side<'_>) -> impl Iterator<Item = &str> {
 impl Contrast {
     pub fn new(before: Side, after: Side) -> Contrast {
         let fate = Fate::of(before, after);
-        let waited = [fate, Fate::of(after, before)].map(|fate| fate?.waited_since());
+        let waited = [fate, Fate::of(after, before)]
+            .map(|fate| Some((fate?.waited_since()?, Difference::Waiting)));
+        let first = parting::of(before, after).into_iter().chain(waited.into_iter().flatten());
+        let (parting, difference) = first.min().unzip();
         Contrast {
             changes: lines::changes(&mask(before.text), &mask(after.text)),
             summaries: [before, after].map(|it| Summary::new(it.run, it.outcome, it.ledger)),
-            parting: parting::of(before, after)
-                .into_iter()
-                .chain(waited.into_iter().flatten())
-                .min(),
+            parting,
+            difference,
             lacks_clients: !clients(before).all(|own| clients(after).any(|it| it == own)),
             fate,
         }
@@ -154,7 +157,14 @@ impl Contrast {
 
     pub fn parting_sentence(&self, lang: Lang) -> Option<String> {
         let (t, time) = (highwater_words::diff(lang), self.parting?);
-        Some(if time == Time::ZERO { t.apart.to_owned() } else { t.parts(&short_instant(time)) })
+        let at = &short_instant(time);
+        Some(match self.difference.as_ref()? {
+            _ if time == Time::ZERO => t.apart.to_owned(),
+            Difference::Action => t.parts_script(at),
+            Difference::Partition(name) => t.parts_partition(name, at),
+            Difference::Harm(kind) => t.parts_harm(at, Measure::Harm(*kind).name(lang)),
+            Difference::Waiting => t.parts_waiting(at),
+        })
     }
 
     /// What differs, in one line for a picture: `acks=1 → acks=all; lost 6 → 0. The same…`.

@@ -4,6 +4,7 @@
 mod absorption;
 mod normal;
 mod obstacles;
+mod phases;
 mod records;
 mod remedies;
 mod rule;
@@ -13,6 +14,7 @@ mod waits;
 pub use absorption::{Absorber, Absorption};
 pub use normal::{Normal, NormalWait};
 pub use obstacles::{ClientPhase, Obstacle, Role};
+pub use phases::{Holdup, OutagePhase};
 pub use records::Evidence;
 pub use remedies::Remedy;
 pub use rule::Rule;
@@ -20,6 +22,7 @@ pub use transitions::{Transition, TransitionKind};
 pub use waits::{End, WaitCause};
 
 pub(crate) use normal::default_of;
+pub(crate) use phases::{Share, grouped};
 
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! Generates the Rust code and the language files from validated tables.
 
-use super::tables::{Status, Table, Tables, Text};
+use super::tables::{SHORTER, Status, Table, Tables, Text};
 use std::fmt::Write as _;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
@@ -77,14 +77,27 @@ fn constructor(prefix: &str, table: &Table, start: usize) -> String {
     )
 }
 
-/// One method per text with variables, with one parameter per variable.
+/// One method per text with variables, with one parameter per variable. A label with shorter
+/// wordings also gets a method that lists them all.
 fn methods(prefix: &str, table: &Table) -> String {
     let mut methods = String::new();
-    for (field, text) in table.iter().filter(|(_, text)| !text.variables.is_empty()) {
+    for (field, text) in table {
         // Raw identifiers let a variable be named after a keyword, such as `$type`.
         let names: Vec<String> =
             text.variables.iter().map(|name| format!("r#{}", name.replace('-', "_"))).collect();
         let parameters: String = names.iter().map(|name| format!(", {name}: &str")).collect();
+        if table.contains_key(&format!("{field}{SHORTER}")) {
+            let _ = writeln!(
+                methods,
+                "{HIDDEN}#[inline]\n#[must_use]\n\
+                 pub fn {field}_wordings(&self{parameters}) -> Wordings {{\n\
+                 Wordings::filled(self.{field}, self.{field}{SHORTER}, &[{}])\n}}",
+                names.join(", "),
+            );
+        }
+        if names.is_empty() {
+            continue;
+        }
         let _ = writeln!(
             methods,
             "{}#[inline]\n#[must_use]\npub fn {field}(&self{parameters}) -> String {{\n\

@@ -5,6 +5,9 @@ use fluent_syntax::ast::{Entry, Message};
 use fluent_syntax::parser;
 use std::collections::BTreeMap;
 
+/// Ends the name of the field that has a label's shorter wordings, with tabs between them.
+pub const SHORTER: &str = "_shorter";
+
 pub struct Source {
     pub name: &'static str,
     pub text: String,
@@ -57,12 +60,16 @@ pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
                 continue;
             }
         };
-        let (mut templates, mut shown) = (Vec::new(), None);
+        let (mut templates, mut shown, mut shorter) = (Vec::new(), None, Vec::new());
         for (source, messages) in languages.iter().zip(&read) {
             let Some((line, message)) = messages.get(id) else {
                 problems.push(format!("{}: {id} is missing", source.name));
                 continue;
             };
+            match shorter_wordings(message, &variables) {
+                Ok(wordings) => shorter.push(wordings),
+                Err(problem) => problems.push(about(source, *line, &problem)),
+            }
             match text(message, &variables) {
                 Ok(template) if *shown.get_or_insert(template.shown.clone()) == template.shown => {
                     templates.push(template.text);
@@ -83,10 +90,12 @@ pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
         }
         let names = tables.entry(table.to_owned()).or_default();
         let variables = variables.into_iter().map(str::to_owned).collect();
-        names.insert(
-            name.replace('-', "_"),
-            Text { variables, templates, status: Status::Internal },
-        );
+        let (field, status) = (name.replace('-', "_"), Status::Internal);
+        if shorter.iter().any(|wordings| !wordings.is_empty()) {
+            let text = Text { variables: Vec::new(), templates: shorter, status };
+            names.insert(format!("{field}{SHORTER}"), text);
+        }
+        names.insert(field, Text { variables, templates, status });
     }
     if problems.is_empty() { Ok(tables) } else { Err(problems) }
 }
@@ -150,8 +159,13 @@ fn arguments<'a>(message: &Message<&'a str>) -> Result<Vec<&'a str>, String> {
 }
 
 fn text(message: &Message<&str>, variables: &[&str]) -> Result<Template, String> {
-    match &message.value {
-        Some(pattern) if message.attributes.is_empty() => template(pattern, variables),
-        _ => Err("a text has a value and no attributes".to_owned()),
-    }
+    template(message.value.as_ref().ok_or("a text has a value")?, variables)
+}
+
+fn shorter_wordings(message: &Message<&str>, variables: &[&str]) -> Result<String, String> {
+    let each = message.attributes.iter().map(|attribute| match attribute.id.name {
+        "short" | "shorter" | "shortest" => Ok(template(&attribute.value, variables)?.text),
+        _ => Err("a text's attributes are .short, .shorter and .shortest".to_owned()),
+    });
+    Ok(each.collect::<Result<Vec<_>, String>>()?.join("\t"))
 }

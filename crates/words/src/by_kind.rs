@@ -2,7 +2,7 @@
 //! All texts of such a table have the same variables.
 #![expect(deprecated, reason = "these wrap the raw templates")]
 
-use crate::{Lang, fill};
+use crate::{Lang, Wordings, fill};
 
 /// `$who`, `$whom`, `$partition`, `$detail` and `$count`.
 pub type Values<'a> = [&'a str; 5];
@@ -12,9 +12,15 @@ pub fn wait(lang: Lang, kind: &str, values: Values<'_>) -> String {
     fill(crate::wait(lang).get(kind).unwrap_or_default(), &values)
 }
 
-/// The same as a note in the picture; `None` if the picture shows it in another way.
-pub fn note(lang: Lang, kind: &str, values: Values<'_>) -> Option<String> {
-    Some(fill(crate::awaited(lang).get(kind)?, &values))
+/// Whether the picture has a note for a wait. It shows the others in another way.
+pub fn has_note(lang: Lang, kind: &str) -> bool {
+    crate::awaited(lang).get(kind).is_some()
+}
+
+/// A wait as a note in the picture.
+pub fn note(lang: Lang, kind: &str, values: Values<'_>) -> Wordings {
+    let template = |name: &str| crate::awaited(lang).get(name).unwrap_or_default();
+    Wordings::filled(template(kind), template(&format!("{kind}_shorter")), &values)
 }
 
 /// A stage in the life of records.

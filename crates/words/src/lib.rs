@@ -29,6 +29,7 @@ pub mod by_kind;
 mod fill;
 mod lang;
 mod text;
+mod wordings;
 mod words;
 
 #[doc(hidden)]
@@ -39,13 +40,15 @@ pub use fill::{count, is_ideograph};
 pub use generated::*;
 pub use lang::Lang;
 pub use text::Text;
+#[doc(hidden)]
+pub use wordings::Wordings;
 
 use std::sync::OnceLock;
 
 #[expect(deprecated, reason = "the methods wrap the raw templates")]
 #[allow(clippy::too_many_lines, clippy::too_many_arguments, clippy::wrong_self_convention)]
 mod generated {
-    use super::{ByLang, IS_EMBEDDED, Lang, OnceLock, fill, table};
+    use super::{ByLang, IS_EMBEDDED, Lang, OnceLock, Wordings, fill, table};
 
     include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 }

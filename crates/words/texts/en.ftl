@@ -735,6 +735,12 @@ page-charts-only = Show only the charts
 page-zoom-in = Zoom in
 page-zoom-out = Zoom out
 page-zoom-run = Whole run
+page-replica-state = state
+page-leader-epochs = offsets by leader epoch
+page-own-high-watermark = its high watermark
+# $key, $owner
+page-setting-of = { $key } of { $owner }
+page-zoom-failures = Zoom to the failures
 page-zoom-run-help = double click
 page-zoom-in-help = Ctrl + wheel, or pinch
 page-charts-keys = Charts: ← and → move through time, ↑ and ↓ choose a replica, + and - zoom
@@ -997,6 +1003,12 @@ diff-stays = The worst harm stays ({ $harm }).
 diff-worse = The change makes it worse ({ $harm }).
 diff-other-clients = A client of the earlier run is missing or idle, so less harm proves nothing ({ $harm }).
 diff-parts = The runs first differ at { $time }.
+diff-parts-waiting = From { $time } on, writes waited in one run that the other lost.
+# $time, $harm
+diff-parts-harm = The first harm that differs, at { $time }: { $harm }.
+# $partition, $time
+diff-parts-partition = The leader or the ISR of { $partition } first differs at { $time }.
+diff-parts-script = The scripts first do something different at { $time }.
 diff-apart = The runs differ from the start.
 diff-parting = first difference
 diff-ghost = before
@@ -3589,30 +3601,42 @@ chart-isr-title = In-sync replicas
 # $count, $all
 chart-isr-value = { $count } of { $all }
 chart-minimum = minimum { $count }
-chart-below-minimum = below the minimum of { $count }|too few
+chart-below-minimum = below the minimum of { $count }
+    .short = too few
 chart-offsets-title = Committed offset
 chart-writes-title = Writes
 # $count, $all
 chart-writes-value = { $count } of { $all } partitions take them
 chart-takes-writes = writes
-chart-no-writes-up-to = no writes for up to { $length }|none, up to { $length }|none
+chart-no-writes-up-to = no writes for up to { $length }
+    .short = none, up to { $length }
+    .shorter = none
 # $topic, $count
 chart-whole-topic = { $topic }, all { $count }
 chart-topic-heading = topic { $name }
 chart-readers-title = Who reads
 chart-members-join = members join
-chart-member-down = { $name } is down, still has it|{ $name } is down|down
-chart-member-paused = { $name } is paused, still has it|{ $name } is paused|paused
+chart-member-down = { $name } is down, still has it
+    .short = { $name } is down
+    .shorter = down
+chart-member-paused = { $name } is paused, still has it
+    .short = { $name } is paused
+    .shorter = paused
 chart-coordinator-lane = coordinator
 chart-transactions-title = Transactions
-chart-open-for = open for { $length }|open
+chart-open-for = open for { $length }
+    .short = open
 chart-ends-committed = commit
 chart-ends-aborted = abort
 chart-is-active = { $id } is active
 chart-lane-in-sync = in sync
 chart-lane-out = out
-chart-cut-in-sync = cut, still in the ISR|cut, in the ISR|cut
-chart-lane-deposed = replaced, still acts as leader|acts as leader|old leader
+chart-cut-in-sync = cut, still in the ISR
+    .short = cut, in the ISR
+    .shorter = cut
+chart-lane-deposed = replaced, still acts as leader
+    .short = acts as leader
+    .shorter = old leader
 chart-lane-eligible = eligible to lead
 chart-lane-adding = new replica
 chart-lane-removing = to be removed
@@ -3623,12 +3647,51 @@ chart-line-stable = last stable
 chart-line-start = log start
 # $broker, $offset
 chart-stays-at = { $broker } stays at { $offset }
+chart-held-member = waits for a silent member
+    .short = silent member
+chart-held-pace = slow processing
+chart-held-size = records too large
+chart-held-throttle = throttled
+chart-held-cut = link cut
+chart-held-minimum = too few replicas
+    .short = too few
+# $client, $brokers
+chart-held-client = { $client } waits for { $brokers }
+    .short = waits for { $brokers }
+chart-held-nodes = waits for { $brokers }
+chart-held-session = waits for the session of { $brokers }
+    .short = session of { $brokers }
+    .shorter = session
+chart-held-cut-leader = the leader is cut off
+    .short = leader cut off
+    .shorter = cut off
+chart-held-leader = no working leader
+    .short = no leader
+chart-refuses-writes = below the minimum: refuses acks=all
+    .short = below the minimum
+    .shorter = too few
+# $offset, $broker
+chart-falls-unaware = falls to { $offset }, the last that { $broker } knew as follower
+    .short = falls: the new leader knew less
+# $offset, $broker
+chart-falls-shorter = falls to { $offset }: { $broker } leads, and lacks the rest
+    .short = falls: the leader lacks records
+# $offset, $broker
+chart-falls-unclean = falls to { $offset }: unclean election of { $broker }
+    .short = falls: unclean election
+chart-commits-late = commits are late
+chart-commits-wait = commits wait for { $brokers }
+    .short = commits wait
+chart-cut-leader = leader, cut off from its followers
+    .short = leader, cut off
+    .shorter = cut off
 chart-nothing-commits = nothing commits
 chart-not-preferred = { $broker }, not preferred
 chart-some-of-them = some: { $state }
 chart-many-changes = many changes
 chart-often-short = often too few
-chart-many-transactions = short transactions|short
+chart-many-transactions = short transactions
+    .short = short
 chart-offsets = Offsets
 chart-producers = Producers, records/s
 chart-producers-more = { $count } more not shown
@@ -3637,28 +3700,42 @@ chart-broker = broker { $id }
 chart-epoch = epoch { $epoch }
 
 ## Charts: states of a replica
-## Several texts with | between: the longest first, down to a letter. The picture shows what fits.
+## A label can have shorter wordings as attributes, the longest first. The picture shows what fits.
 
 chart-leader = leader
-chart-in-sync = in the ISR|in ISR
-chart-out-of-sync = out of the ISR|out of ISR
+chart-in-sync = in the ISR
+    .short = in ISR
+chart-out-of-sync = out of the ISR
+    .short = out of ISR
 chart-catching-up = catching up
-chart-down-leader = down, still leader|down leader|down
-chart-down-in-sync = down, still in the ISR|down, in ISR|down
+chart-down-leader = down, still leader
+    .short = down leader
+    .shorter = down
+chart-down-in-sync = down, still in the ISR
+    .short = down, in ISR
+    .shorter = down
 chart-down = down
-chart-paused-leader = paused, still leader|paused leader|paused
-chart-paused-in-sync = paused, still in the ISR|paused, in ISR|paused
+chart-paused-leader = paused, still leader
+    .short = paused leader
+    .shorter = paused
+chart-paused-in-sync = paused, still in the ISR
+    .short = paused, in ISR
+    .shorter = paused
 chart-paused = paused
-chart-starting-in-sync = starting, still in the ISR|starting
+chart-starting-in-sync = starting, still in the ISR
+    .short = starting
 chart-starting = starting
 chart-stopping = stopping
 chart-fenced = fenced
 chart-unregistered = not registered
 chart-offline = disk failed
 chart-disk-full = disk full
-chart-recovers = recovers { $size }|recovers
-chart-throttled = throttled to { $rate }/s|throttled
-chart-mixed = { $count } changes|×{ $count }
+chart-recovers = recovers { $size }
+    .short = recovers
+chart-throttled = throttled to { $rate }/s
+    .short = throttled
+chart-mixed = { $count } changes
+    .short = ×{ $count }
 
 ## Charts: ISR
 
@@ -3715,7 +3792,9 @@ chart-mark-at-risk = { $count } at risk
 chart-mark-refused = { $count } refused
 chart-mark-timed-out = { $count } timed out
 chart-named-controller = controller { $id }
-chart-no-controller = no active controller, so no new leaders|no active controller|none
+chart-no-controller = no active controller, so no new leaders
+    .short = no active controller
+    .shorter = none
 chart-named-producer = producer { $name }
 chart-named-consumer = consumer { $name }
 chart-log-end-short = log end
@@ -3870,6 +3949,7 @@ legend-fenced = runs, but the controller keeps it out of every ISR
 legend-unregistered = runs, but its ZooKeeper session is over
 legend-offline = the broker runs without this replica
 legend-cut-in-sync = can't fetch from the leader, so acks=all waits
+legend-cut-leader = no follower can fetch from it, so acks=all waits
 legend-lane-deposed = doesn't know yet that it is no longer the leader
 legend-member-away = a member that is down or paused, and still has the partition
 legend-open-transaction = an open transaction
@@ -3978,13 +4058,15 @@ flow-waiting = { $count } waiting
 flow-refused = { $count } refused
 flow-all-partitions = (in all partitions)
 # $here, $all, $partition
-flow-keys = { $here } of { $all } keys in { $partition }|{ $here } of { $all } keys
+flow-keys = { $here } of { $all } keys in { $partition }
+    .short = { $here } of { $all } keys
 flow-position = at offset { $offset }
 flow-behind = { $count } behind
 flow-lost = { $count } lost
 flow-log-end = log end { $offset }
 flow-unassigned = not a replica
-flow-topic-deleted = topic deleted|deleted
+flow-topic-deleted = topic deleted
+    .short = deleted
 flow-no-controller = no link to controller
 flow-no-zookeeper = no link to ZooKeeper
 flow-committed = { $offset } committed (high watermark)
@@ -4002,10 +4084,13 @@ flow-faster = fast forward { $factor }×
 flow-step-send = the producer sends a record
 flow-step-copy = the followers fetch the record
 flow-step-confirm = the followers' next fetch shows that they have the record
-flow-step-commit = the high watermark passes the record|the high watermark passes it
-flow-step-acknowledge = the leader acknowledges the record|the leader acknowledges it
+flow-step-commit = the high watermark passes the record
+    .short = the high watermark passes it
+flow-step-acknowledge = the leader acknowledges the record
+    .short = the leader acknowledges it
 flow-step-refuse = the broker refuses the record
-flow-step-read = the consumer reads the record|the consumer reads it
+flow-step-read = the consumer reads the record
+    .short = the consumer reads it
 # $name, $text
 flow-said = { $name }: { $text }.
 flow-committed-said = High watermark: { $offset }.
@@ -4020,9 +4105,12 @@ flow-the-controller = controller
 flow-more-producers = { $count } more
 flow-more-readers = { $count } more that read
 # $count, $time
-flow-waiting-for = { $count } waiting, { $time }|{ $count } waiting
-flow-failed = failed writes: { $count }|{ $count } failed
-flow-no-writes = no writes for { $time }|no writes { $time }
+flow-waiting-for = { $count } waiting, { $time }
+    .short = { $count } waiting
+flow-failed = failed writes: { $count }
+    .short = { $count } failed
+flow-no-writes = no writes for { $time }
+    .short = no writes { $time }
 flow-stalled = stalled for { $time }
 # $count, $time
 flow-outages =
@@ -4030,24 +4118,38 @@ flow-outages =
         [one] outage: { $time }
        *[other] { $count } outages: { $time }
     }
-flow-cut-off = cut off from { $node }|link cut
+flow-cut-off = cut off from { $node }
+    .short = link cut
 # $node, $speed
-flow-slow-link = link to { $node }: { $speed }|link: { $speed }
-flow-slow-disk = slow disk: { $time } a write|disk: { $time }
-flow-disk-use = disk { $share }% full|disk { $share }%
+flow-slow-link = link to { $node }: { $speed }
+    .short = link: { $speed }
+flow-slow-disk = slow disk: { $time } a write
+    .short = disk: { $time }
+flow-disk-use = disk { $share }% full
+    .short = disk { $share }%
 # $size, $time
-flow-recovery = recovers { $size }: { $time } left|recovery: { $time }
+flow-recovery = recovers { $size }: { $time } left
+    .short = recovery: { $time }
 flow-slow-broker = { $factor } times slower
-flow-session = session ends in { $time }|session: { $time }
-flow-session-over = session has run out|session over
-flow-lag = may lag for { $time } more|lag: { $time } left
-flow-lag-over = has lagged too long|lags too long
-flow-one-copy = { $count } acknowledged, only here|{ $count } only here
-flow-zombie = still acts as leader|acts as leader
-flow-unclean = unclean election|unclean
+flow-session = session ends in { $time }
+    .short = session: { $time }
+flow-session-over = session has run out
+    .short = session over
+flow-lag = may lag for { $time } more
+    .short = lag: { $time } left
+flow-lag-over = has lagged too long
+    .short = lags too long
+flow-one-copy = { $count } acknowledged, only here
+    .short = { $count } only here
+flow-zombie = still acts as leader
+    .short = acts as leader
+flow-unclean = unclean election
+    .short = unclean
 # $size, $minimum
-flow-too-few = { $size } in sync, acks=all needs { $minimum }|ISR { $size } < minimum { $minimum }
-flow-waits-for = can't commit without { $brokers }|waits for { $brokers }
+flow-too-few = { $size } in sync, acks=all needs { $minimum }
+    .short = ISR { $size } < minimum { $minimum }
+flow-waits-for = can't commit without { $brokers }
+    .short = waits for { $brokers }
 flow-committed-short = { $offset } committed
 flow-log-ends = log end
 flow-without-replica = no replica on
@@ -4059,34 +4161,52 @@ flow-with-controllers =
     }
 flow-controllers = controllers
 flow-elects = elects leaders
-flow-no-elections = no leader can be elected|no elections
+flow-no-elections = no leader can be elected
+    .short = no elections
 flow-no-active = no active controller
-flow-controller-in = broker { $id } is the controller|controller: broker { $id }
+flow-controller-in = broker { $id } is the controller
+    .short = controller: broker { $id }
 # $up, $all
-flow-majority = { $up } of { $all } up: a majority|{ $up } of { $all } up
+flow-majority = { $up } of { $all } up: a majority
+    .short = { $up } of { $all } up
 # $up, $all
-flow-no-majority = { $up } of { $all } up: no majority|no majority
-flow-no-heartbeat = no heartbeat from { $brokers }|{ $brokers } silent
+flow-no-majority = { $up } of { $all } up: no majority
+    .short = no majority
+flow-no-heartbeat = no heartbeat from { $brokers }
+    .short = { $brokers } silent
 # $position, $committed
-flow-offsets = position { $position }, committed { $committed }|at { $position }, committed { $committed }
-flow-offset-beyond = committed offset is past the end|offset past the end
+flow-offsets = position { $position }, committed { $committed }
+    .short = at { $position }, committed { $committed }
+flow-offset-beyond = committed offset is past the end
+    .short = offset past the end
 # $name, $time
-flow-member-session = session of { $name } ends in { $time }|session ends in { $time }|session: { $time }
+flow-member-session = session of { $name } ends in { $time }
+    .short = session ends in { $time }
+    .shorter = session: { $time }
 flow-coordinator = coordinator: broker { $id }
-flow-coordinator-away = coordinator { $id } doesn't respond|no coordinator
+flow-coordinator-away = coordinator { $id } doesn't respond
+    .short = no coordinator
 # $skipped, $repeated
 flow-misread = { $skipped } skipped, { $repeated } repeated
 # $offset, $stable
 flow-stable = high watermark { $offset }, stable { $stable }
 flow-stable-said = Last stable offset: { $offset }.
-flow-transaction-open = transaction open|open
-flow-transaction-committed = transaction committed|committed
-flow-transaction-aborted = transaction aborted|aborted
-flow-transaction-failed = failed to commit|failed
-flow-commit-lacks-marker = committed, marker missing|marker missing
-flow-abort-lacks-marker = aborted, marker missing|marker missing
-flow-waits-at = held at offset { $offset }|held at { $offset }
-flow-waits-for-ever = transaction hangs at { $offset }|hangs at { $offset }
+flow-transaction-open = transaction open
+    .short = open
+flow-transaction-committed = transaction committed
+    .short = committed
+flow-transaction-aborted = transaction aborted
+    .short = aborted
+flow-transaction-failed = failed to commit
+    .short = failed
+flow-commit-lacks-marker = committed, marker missing
+    .short = marker missing
+flow-abort-lacks-marker = aborted, marker missing
+    .short = marker missing
+flow-waits-at = held at offset { $offset }
+    .short = held at { $offset }
+flow-waits-for-ever = transaction hangs at { $offset }
+    .short = hangs at { $offset }
 flow-session-ended = the session of { $node } ended
 flow-activated = controller { $id } became active
 flow-controls = broker { $id } became the controller
@@ -4111,8 +4231,10 @@ flow-skip-no-commit = it had no committed offset
 flow-skip-early = it had committed before processing
 # $group, $offset, $count
 flow-repeats = group { $group } went back to offset { $offset }, and processes { $count } again
-flow-writes-to = writes to { $partition }|to { $partition }
-flow-no-epoch = commits no leader epoch|commits no epoch
+flow-writes-to = writes to { $partition }
+    .short = to { $partition }
+flow-no-epoch = commits no leader epoch
+    .short = commits no epoch
 # $node, $offset
 flow-reset = { $node } found that its offset no longer fits the log, and went on at { $offset }
 flow-whole = Whole cluster
@@ -4152,15 +4274,18 @@ flow-duplicates =
        *[other] { $count } duplicates
     }
 flow-out-of-order = { $count } out of order
-flow-eligible = may still be elected|eligible
+flow-eligible = may still be elected
+    .short = eligible
 flow-being-added = being added
 flow-being-removed = being removed
 # $isr, $epoch
-flow-registered = ISR [{ $isr }], leader epoch { $epoch }|ISR [{ $isr }]
+flow-registered = ISR [{ $isr }], leader epoch { $epoch }
+    .short = ISR [{ $isr }]
 # $topic, $count
 flow-grid-folded = { $topic } ×{ $count }
 flow-leads = leads { $count }
-flow-no-working-leader = no working leader|leader away
+flow-no-working-leader = no working leader
+    .short = leader away
 # $what, $detail
 flow-with-detail = { $what } ({ $detail })
 flow-only-record = record { $number }
@@ -4169,22 +4294,31 @@ flow-idempotent = idempotent
 flow-not-idempotent = not idempotent
 flow-output-of = output of { $name }
 # $name, $time
-flow-old-session = old session of { $name } ends in { $time }|old session: { $time }
+flow-old-session = old session of { $name } ends in { $time }
+    .short = old session: { $time }
 flow-sessions-anew = { $what }, and began every broker's session anew
 flow-mark-fell = the high watermark fell to { $offset }, the last that the new leader knew
 # $one, $other
-flow-written-after = { $one } was written after { $other }|order: { $other }, { $one }
-flow-offsets-only-on = its offsets are only on broker { $id }|offsets only on broker { $id }
+flow-written-after = { $one } was written after { $other }
+    .short = order: { $other }, { $one }
+flow-offsets-only-on = its offsets are only on broker { $id }
+    .short = offsets only on broker { $id }
 flow-limits = limits: { $settings }
-flow-band = in sync (ISR)|ISR
-flow-line-committed = committed (high watermark) { $offset }|high watermark { $offset }|committed
-flow-line-mark = high watermark { $offset }|high watermark
-flow-line-stable = last stable offset { $offset }|last stable
+flow-band = in sync (ISR)
+    .short = ISR
+flow-line-committed = committed (high watermark) { $offset }
+    .short = high watermark { $offset }
+    .shorter = committed
+flow-line-mark = high watermark { $offset }
+    .short = high watermark
+flow-line-stable = last stable offset { $offset }
+    .short = last stable
 flow-crash = Crash
 flow-start = Start
 flow-more = More
 flow-list-lost = Show the lost records
-flow-other-brokers = Other brokers|Brokers
+flow-other-brokers = Other brokers
+    .short = Brokers
 flow-quorum = Controllers
 flow-has-elected = elected broker { $id }
 flow-more-clients =
@@ -4203,73 +4337,115 @@ flow-replicas =
        *[other] { $count } replicas
     }
 flow-partition = partition { $index }
-flow-topic = Topic { $name }|{ $name }
+flow-topic = Topic { $name }
+    .short = { $name }
 flow-running = running
 flow-old-leader = old leader
-flow-still-leader = still the leader|still leader
-flow-coordinates = the group's coordinator|coordinator
-flow-may-not-lead = out of sync: may not lead|may not lead
-flow-awaited-leader = may lead once it is back|awaited
-flow-elected-behind = was { $count } behind when elected|elected { $count } behind
-flow-not-committed = { $count } not yet committed|{ $count } uncommitted
+flow-still-leader = still the leader
+    .short = still leader
+flow-coordinates = the group's coordinator
+    .short = coordinator
+flow-may-not-lead = out of sync: may not lead
+    .short = may not lead
+flow-awaited-leader = may lead once it is back
+    .short = awaited
+flow-elected-behind = was { $count } behind when elected
+    .short = elected { $count } behind
+flow-not-committed = { $count } not yet committed
+    .short = { $count } uncommitted
 flow-over = earlier: { $harm }
 flow-starts-in = starts in { $time }
 flow-resumes-in = resumes in { $time }
 flow-heals-in = heals in { $time }
-flow-fetch-cut = can't fetch: link cut|link cut
-flow-asks-for = asks the leader for { $offset }|asks for { $offset }
-flow-so-confirms = and so confirms { $offset }|confirms { $offset }
-flow-of-the-lost = has { $count } of the lost|{ $count } of them
+flow-fetch-cut = can't fetch: link cut
+    .short = link cut
+flow-asks-for = asks the leader for { $offset }
+    .short = asks for { $offset }
+flow-so-confirms = and so confirms { $offset }
+    .short = confirms { $offset }
+flow-of-the-lost = has { $count } of the lost
+    .short = { $count } of them
 flow-in-the-log = Log
-flow-differs = not the leader's records|other records
-flow-deleted = deleted by retention|deleted
+flow-differs = not the leader's records
+    .short = other records
+flow-deleted = deleted by retention
+    .short = deleted
 flow-first-try = first try
-flow-numbers-of = { $name }'s numbers:|numbers:
-flow-refused-with = refused: { $error }|writes are refused|refused
-flow-reads-here = { $name } reads this replica|{ $name } reads here
+flow-numbers-of = { $name }'s numbers:
+    .short = numbers:
+flow-refused-with = refused: { $error }
+    .short = { $error }
+flow-reads-here = { $name } reads this replica
+    .short = { $name } reads here
 # $name, $offset
-flow-pointer-position = { $name }'s position { $offset }|{ $name } at { $offset }|{ $name }
-flow-pointer-waits = { $name } waits here|{ $name } waits|{ $name }
+flow-pointer-position = { $name }'s position { $offset }
+    .short = { $name } at { $offset }
+    .shorter = { $name }
+flow-pointer-waits = { $name } waits here
+    .short = { $name } waits
+    .shorter = { $name }
 # $group, $offset
-flow-pointer-commit = { $group }'s committed offset { $offset }|committed offset { $offset }|committed { $offset }|commit
+flow-pointer-commit = { $group }'s committed offset { $offset }
+    .short = committed offset { $offset }
+    .shorter = committed { $offset }
+    .shortest = commit
 flow-pointer-both = committed offset; { $position }
 flow-lag-of = lag { $count }
-flow-held-back = { $count } held back|{ $count } held
-flow-takes = { $time } for each record|{ $time } a record
+flow-held-back = { $count } held back
+    .short = { $count } held
+flow-takes = { $time } for each record
+    .short = { $time } a record
 flow-never-read = { $count } never read
 # $count, $cause
-flow-skipped-here = { $count } skipped: { $cause }|{ $count } skipped
+flow-skipped-here = { $count } skipped: { $cause }
+    .short = { $count } skipped
 flow-twice = { $count } processed twice
 # $count, $one, $other
 flow-twice-by = { $count } processed twice: by { $one } and by { $other }
 flow-again = { $count } processed again
 flow-aborted = aborted
-flow-exposed = not committed, yet visible|visible
-flow-times-out = still open: times out in { $time }|open: { $time }
-flow-no-marker = open: no marker will come|no marker
+flow-exposed = not committed, yet visible
+    .short = visible
+flow-times-out = still open: times out in { $time }
+    .short = open: { $time }
+flow-no-marker = open: no marker will come
+    .short = no marker
 flow-cell-in-sync = in sync
-flow-cell-out = out of sync|out
-flow-cell-awaited = still in the ISR|in ISR
-flow-cell-eligible = eligible|ELR
-flow-cell-adding = being added|new
-flow-cell-removing = being removed|leaves
+flow-cell-out = out of sync
+    .short = out
+flow-cell-awaited = still in the ISR
+    .short = in ISR
+flow-cell-eligible = eligible
+    .short = ELR
+flow-cell-adding = being added
+    .short = new
+flow-cell-removing = being removed
+    .short = leaves
 flow-only = only { $count }
-flow-column-waits = no writes|waits
-flow-column-too-few = below the minimum of { $minimum }|minimum { $minimum }|needs { $minimum }|min { $minimum }
+flow-column-waits = no writes
+    .short = waits
+flow-column-too-few = below the minimum of { $minimum }
+    .short = minimum { $minimum }
+    .shorter = needs { $minimum }
+    .shortest = min { $minimum }
 flow-row-partition = partition
 flow-row-readers = read by
 flow-row-in-sync = in sync
 flow-failed-but-kept = { $count } failed, yet in the log
 flow-by-the-end = by the end: { $harm }
 flow-idle = { $name } has no partition
-flow-static-member = { $name } is a static member|static member
+flow-static-member = { $name } is a static member
+    .short = static member
 # $name, $time
-flow-place-kept = { $name } keeps its place for { $time }|place kept: { $time }
+flow-place-kept = { $name } keeps its place for { $time }
+    .short = place kept: { $time }
 flow-so-far = { $harm } so far
-flow-works-on = { $name } is out, but works on|{ $name } works on
+flow-works-on = { $name } is out, but works on
+    .short = { $name } works on
 flow-last-known = the last known leader
 flow-back-in-isr = back in the ISR
-flow-holds-back = holds the high watermark back|holds the line back
+flow-holds-back = holds the high watermark back
+    .short = holds the line back
 flow-heartbeats = heartbeats
 flow-no-session = no session
 flow-sends-heartbeat = { $broker } sends a heartbeat.
@@ -4280,9 +4456,31 @@ flow-cut-two = truncated { $first } and { $last }
 flow-cut-many = truncated { $first } to { $last }
 flow-cut-to-mark = { $count } truncated, to its own high watermark
 flow-not-on-disk = { $count } gone from its disk
-flow-unflushed = { $count } unflushed, now gone|{ $count } unflushed
+flow-unflushed = { $count } unflushed, now gone
+    .short = { $count } unflushed
 flow-follower = follower
-flow-took = the last took { $time }|took { $time }
+flow-took = the last took { $time }
+    .short = took { $time }
+# $led, $followed, $all
+flow-leads-and-follows = leads { $led }, follows { $followed }
+    .short = leads { $led } of { $all }
+    .shorter = { $led } of { $all }
+# $group, $offset
+flow-pointer-of-group = { $group }'s committed offset { $offset }
+    .short = { $group }'s commit { $offset }
+    .shorter = { $group }: { $offset }
+flow-other-records = other records, same offsets
+    .short = other records
+flow-newer = newer records, same offsets
+    .short = newer records
+    .shorter = newer
+# $alone, $sent
+flow-alone-and-under-way = { $alone } only here, { $sent } on their way
+    .short = { $alone } only here, { $sent } sent
+flow-on-their-way = { $count } on their way
+flow-isolated = cut off from its followers
+    .short = cut off
+flow-copies-from = copies from { $broker }
 
 ## Examples
 
@@ -6341,7 +6539,8 @@ awaited-batch-size = batches too large
 # $who, $whom, $partition, $detail, $count
 awaited-record-size = records too large
 # $who, $whom, $partition, $detail, $count
-awaited-keys = keys tied to { $partition }|tied by keys
+awaited-keys = keys tied to { $partition }
+    .short = tied by keys
 # $who, $whom, $partition, $detail, $count
 awaited-earlier-request = waits behind { $partition }
 # $who, $whom, $partition, $detail, $count
@@ -6365,11 +6564,13 @@ awaited-log-recovery = loads its logs
 # $who, $whom, $partition, $detail, $count
 awaited-new-leader = hasn't found { $whom }
 # $who, $whom, $partition, $detail, $count
-awaited-group-coordinator = waits for the coordinator|needs coordinator
+awaited-group-coordinator = waits for the coordinator
+    .short = needs coordinator
 # $who, $whom, $partition, $detail, $count
 awaited-commit = waits for a commit
 # $who, $whom, $partition, $detail, $count
-awaited-transaction-coordinator = waits for the coordinator|needs coordinator
+awaited-transaction-coordinator = waits for the coordinator
+    .short = needs coordinator
 # $who, $whom, $partition, $detail, $count
 awaited-open-transaction = waits for a transaction
 # $who, $whom, $partition, $detail, $count
@@ -7786,3 +7987,39 @@ absorbed-no-change = { $fault }, but no leader and no ISR changed.
 absorbed-nobody-waited = { $fault }, but that held nobody up.
 absorbed-too-short = { $fault }, but that was over before any session expired.
 absorbed-no-transaction = { $fault }, but left no transaction open.
+
+## Terms that the page explains: how texts spell each, its sentence, and the anchor of its section in the article.
+
+term-read-more = Read more in the article
+term-unclean = unclean election
+term-unclean-meaning = An unclean election makes a replica the leader although it isn't in sync, so committed records can be lost.
+term-unclean-anchor = an-unclean-election
+term-isr = ISR
+    .short = in sync
+term-isr-meaning = The ISR, or in-sync replicas, is the leader and every follower that keeps up with it.
+term-isr-anchor = the-isr
+term-high-watermark = high watermark
+term-high-watermark-meaning = The high watermark is where the committed records end: every in-sync replica has them, and consumers may read them.
+term-high-watermark-anchor = the-high-watermark
+term-committed-offset = committed offset
+term-committed-offset-meaning = A group's committed offset is where it goes on after a restart or a rebalance.
+term-committed-offset-anchor = a-groups-committed-offset
+term-leader-meaning = The leader is the one replica of a partition that takes writes.
+term-leader-anchor = the-leader
+term-follower-meaning = A follower copies the leader's log, by asking the leader for the records after its own last.
+term-follower-anchor = fetching
+term-controller = controller
+term-controller-meaning = The controller watches the brokers, and elects a new leader when one fails.
+term-controller-anchor = an-election
+term-session = session
+term-session-meaning = A session lasts while heartbeats arrive, and a silent broker or consumer counts as failed only once it has expired.
+term-session-anchor = heartbeats
+term-truncation = truncated
+term-truncation-meaning = A follower truncates the end of its log where that differs from the leader's.
+term-truncation-anchor = truncation
+term-partition = partition
+term-partition-meaning = A partition is one ordered log of a topic, with its own leader.
+term-partition-anchor = partitions
+term-replica = replica
+term-replica-meaning = A replica is one broker's copy of a partition.
+term-replica-anchor = replicas

@@ -55,7 +55,7 @@ pub use script::{
     Edit, Script, edit_between, in_common, insert_action, line_at, replaced, says_the_same,
     utf16_place,
 };
-pub use settings::{Listed, Written, chosen, edited, set, settings};
+pub use settings::{Listed, Written, chosen, controls_of, edited, set, settings, settings_in};
 pub use title::{example_changed, gist, name, named, plot};
 pub use tokens::{highlight, plain_html};
 pub use values::{dragged, value_menu};

@@ -64,6 +64,8 @@ struct Snapshot<'a> {
     is_whole: bool,
     /// Whether it has buttons.
     has_controls: bool,
+    /// The script, if a text may offer to change its settings.
+    editable: Option<&'a engine::Script>,
     /// The instant to show. While the replay continues, `view` can be at another one.
     time: Time,
     /// The first and the last instant that the charts show.
@@ -169,6 +171,7 @@ impl State {
             partition,
             is_whole: self.pictured().1,
             has_controls: self.has_controls(),
+            editable: Some(&*self.script).filter(|_| self.has_controls() && !self.embed),
             time,
             window,
             lang,
@@ -188,7 +191,7 @@ impl State {
             Query::BeforeAfter => {
                 memo.view((ghost, self.before.is_pinned, lang), || self.before_after())
             }
-            Query::Charts(size) => memo.view((run, window, shape), || now.charts(*size)),
+            Query::Charts(size) => memo.view((with_causes, window, shape), || now.charts(*size)),
             Query::ChartsTable => memo.view(run, || now.charts_table()),
             Query::Clients => memo.view(cluster, || now.clients()),
             Query::Comparison => memo.view((run, compared.shown()), || self.comparison(&now)),
@@ -240,18 +243,23 @@ impl State {
             }
             Query::Guarantees => memo.view(run, || View::Guarantees(done.guarantees(lang))),
             Query::Readout(size, at) => {
-                memo.view((run, time, window, shape), || now.readout(*size, *at))
+                memo.view((with_causes, time, window, shape), || now.readout(*size, *at))
             }
             Query::Records => memo.view((run, self.records), || now.records(self.records)),
-            Query::Stage => {
+            Query::Stage(width) => {
                 let menu = match &self.overlay {
                     Some(Overlay::Actions(broker)) => Some(*broker),
                     _ => None,
                 };
-                memo.view((cluster, self.zoom, menu), || now.stage(self.zoom, menu))
+                let motion = self.motion();
+                memo.view((cluster, self.zoom, menu, motion.clone()), || {
+                    now.stage((*width, &motion), self.zoom, menu)
+                })
             }
             Query::State => memo.view((run, time), || now.state()),
-            Query::Values(size) => memo.view((run, time, window, shape), || now.values(*size)),
+            Query::Values(size) => {
+                memo.view((with_causes, time, window, shape), || now.values(*size))
+            }
             Query::Verdict => {
                 let offered = self.offered(done);
                 memo.view((with_causes, offered.clone()), || now.verdict(offered))

@@ -8,7 +8,7 @@ use highwater_scenario::ast::ProcessVerb;
 use serde::{Deserialize, Serialize};
 
 pub use crate::view::{Asked, Place};
-pub use highwater_chart::{Node, Party};
+pub use highwater_chart::{Node, Party, Term};
 pub use highwater_lesson::Markdown;
 pub use highwater_scenario::edit::{Build, Control, Owner};
 pub use highwater_scenario::link::Theme;
@@ -468,6 +468,8 @@ pub enum Overlay {
     Fault(u32),
     /// The faults on these lines, which are too close together to show separately.
     Bundle(Vec<u32>),
+    /// The values of a setting, by its key, and by the place in a text where it stands.
+    Setting(String, String),
 }
 
 impl Msg {

@@ -105,7 +105,8 @@ pub enum Query {
     Scripts(String),
     /// The settings that have these words.
     Settings(String),
-    Stage,
+    /// In a width.
+    Stage(u32),
     Start,
     State,
     Sweep,

@@ -1,6 +1,7 @@
 //! Where the parts of the page stand.
 
 use crate::browser::dom;
+use crate::components::tree::TreeMenu;
 use crate::components::{
     cards::*, charts::Charts, charts::ChartsSoFar, charts::TablePanel, compare::ComparePanel,
     details::Details, dialogs::*, editor::Editor, editor::Port, empty::Empty, events::Events,
@@ -15,6 +16,7 @@ use crate::msg::{Desk, Msg, Overlay, Tab};
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_measure, use_page, use_root};
 use crate::text::figures::coarse_instant;
+use crate::view::MenuOf;
 use crate::view::{Appearance, Instead, Page, ShownRun};
 use highwater_protocol::Time;
 use yew::prelude::*;
@@ -106,6 +108,12 @@ impl Layout<'_> {
                     if ui.embed && page.settings { { self.settings() } }
                 </main>
                 if !ui.embed && !is_brought { { views::pages(ui, page, &self.reading, x) } }
+                if let Some(Overlay::Setting(key, place)) = &page.overlay {
+                    <div>
+                        <TreeMenu of={MenuOf::Setting(key.clone())}
+                            opener={format!("[data-setting='{place}']")} />
+                    </div>
+                }
                 { note_bar(ui, page.note.as_ref(), x) }
                 <Dialogs overlay={page.overlay.clone()}
                     shortcuts={page.appearance.shortcuts} />
@@ -164,9 +172,7 @@ impl Layout<'_> {
                 { self.banners() }
                 if page.empty { <Empty /> }
                 if page.errors && (embed || page.run.is_none()) { <NoRun /> }
-                if run.is_some() {
-                    <VerdictPanel />
-                }
+                if run.is_some() { <VerdictPanel /> }
                 if !embed { { more::experiment(page.overlay.as_ref()) } }
                 <div {class}>
                     if let Some(run) = &page.run {

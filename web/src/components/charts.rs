@@ -99,6 +99,7 @@ pub fn Charts(props: &ChartsProps) -> Html {
                         <Drawn svg={drawing.svg.clone()} />
                         { overview::rows(&ui, drawing, x) }
                         <div>{ for drawing.zooms.iter().map(|zoom| loss(&ui, props, zoom)) }</div>
+                        <div>{ super::term::over(&drawing.terms) }</div>
                         <Values {size} />
                         { clock }
                         if let Some(read) = read { { readout(drawing, read, y, x) } }
@@ -211,7 +212,7 @@ impl Field {
             let _ = self.canvas.cast::<Element>().map(|it| it.set_pointer_capture(id));
         }
         let (time, is_over) =
-            (drawing.axis.time_at(x), !dom::is_within(event, "button, .loss, .timeline"));
+            (drawing.axis.time_at(x), !dom::is_within(event, "button, .loss, .term, .timeline"));
         match wish {
             Wish::Nothing => {}
             Wish::Read => {

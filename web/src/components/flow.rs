@@ -77,6 +77,7 @@ pub fn Flow(props: &FlowProps) -> Html {
             if let Some(cluster) = cluster {
                 <Nodes targets={Rc::clone(&cluster.targets)} open={props.open}
                     is_editable={props.is_editable} {pick} />
+                <div>{ super::term::over(&cluster.terms) }</div>
             }
         </section>
     }

@@ -22,7 +22,7 @@ pub fn LegendDialog() -> Html {
                 <details>
                     <summary>{ x.legend_others }</summary>
                     <div class="sections">
-                        { section(x.legend_logs, logs(legend, x)) }
+                        { section(x.legend_logs, logs(legend)) }
                         { charts(&legend.others, x) }
                     </div>
                 </details>
@@ -48,30 +48,10 @@ fn charts(sections: &[(AttrValue, Vec<Sample>)], x: &'static Texts) -> Html {
 }
 
 /// The bars of the brokers' logs, and the signs beside them.
-fn logs(legend: &Legend, x: &'static Texts) -> Vec<Row> {
-    let bar = |process: Option<&'static str>, parts: &[&'static str], said: &'static str| {
-        let parts = parts.iter().map(|part| html! { <span class={classes!("seg", *part)} /> });
-        let sample = html! {
-            <span class="strip" data-process={process}>{ for parts }</span>
-        };
-        (sample, said.into())
+/// The signs before the brokers' names.
+fn logs(legend: &Legend) -> impl Iterator<Item = Row> {
+    let row = |(sign, words): &(AttrValue, String)| {
+        (html! { <span class="sign">{ sign }</span> }, words.clone().into())
     };
-    let mut rows = vec![
-        bar(None, &["committed"], x.legend_committed),
-        bar(None, &["above"], x.legend_uncommitted),
-        bar(None, &["lost"], x.legend_lost),
-        bar(None, &["differs"], x.legend_cut),
-        bar(None, &["committed half", "committed half next"], x.legend_epoch),
-        bar(Some("Down"), &["committed"], x.legend_down),
-        bar(Some("Paused"), &["committed"], x.legend_paused),
-        (html! { <span class="strip"><span class="hwline" /></span> }, x.legend_hw.into()),
-        (html! { <span class="strip"><i class="own-hw" /></span> }, x.legend_own_hw.into()),
-        (html! { <span class="sign">{ "▲" }</span> }, x.legend_consumer.into()),
-    ];
-    rows.extend(
-        legend.statuses.iter().map(|(sign, words)| {
-            (html! { <span class="sign">{ sign }</span> }, words.clone().into())
-        }),
-    );
-    rows
+    legend.statuses.iter().map(row)
 }

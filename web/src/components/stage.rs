@@ -1,63 +1,102 @@
-//! The cluster at the instant shown: one row a broker, logs aligned by offset.
+//! The view "Logs": the cells of the cluster's picture, and each broker's figures.
 
-use super::{lane::LaneRow, options};
+use super::charts::size::use_size;
+use super::icon::icon;
+use super::options;
+use super::tree::TreeMenu;
 use crate::browser::dom;
 use crate::i18n::Texts;
-use crate::msg::Msg;
+use crate::msg::{Msg, Node, Overlay};
 use crate::store::{Ui, use_ui, use_view};
+use crate::text::count;
 use crate::text::figures::instant;
-use crate::view::{self, Label, Lane, Partitions, Query, View, Zoom};
+use crate::view::{self, Icon, Lane, MenuOf, Partitions, Query, View, Zoom};
+use std::rc::Rc;
 use yew::prelude::*;
 
-/// The rows, the scale below them, and what crosses them all.
 #[component]
 pub fn Stage() -> Html {
     let (ui, x) = use_ui();
-    let view = use_view(Query::Stage);
-    let View::Stage(stage) = &*view else { return Html::default() };
-    let row = |bare| {
-        move |lane: &Lane| {
-            html! { <LaneRow key={lane.broker.0} lane={lane.clone()} {bare} /> }
-        }
-    };
-    let stale = ui.stale.then_some("stale");
+    let node = use_node_ref();
+    let (width, _) = use_size(&node);
+    let view = use_view(Query::Stage(width));
     html! {
-        <section class={classes!("panel", "stage", stale)} aria-label={x.tab_logs}
+        <div class="logs" ref={node}>
+            if let View::Stage(stage) = &*view { { panel(&ui, stage, x) } }
+        </div>
+    }
+}
+
+fn panel(ui: &Ui, stage: &view::Stage, x: &'static Texts) -> Html {
+    let headings = [x.replica_state, x.log_end, x.own_high_watermark, x.leader_epochs];
+    html! {
+        <section class={classes!("stage", ui.stale.then_some("stale"))} aria-label={x.tab_logs}
             data-testid="stage" data-time-us={stage.time.0.to_string()}
-            data-partition={stage.partition.clone()}
-            data-leader={stage.leader.to_string()} data-isr={stage.isr.clone()}
-            data-leader-epoch={stage.leader_epoch.to_string()}
+            data-partition={stage.partition.clone()} data-leader={stage.leader.to_string()}
+            data-isr={stage.isr.clone()} data-leader-epoch={stage.leader_epoch.to_string()}
             data-hw={stage.high_watermark.to_string()}>
             <div class="phead">
                 <h2>{ x.cluster_at(&instant(stage.time)) }</h2>
-                <span class="muted">{ x.stage_help }</span>
                 <span class="grow"></span>
                 <code>{ &stage.partition }</code>
-                { zoom(&ui, stage.zoom, x) }
+                { zoom(ui, stage.zoom, x) }
             </div>
-            <div class="lanes" style={format!("--readers:{}", stage.readers.len())}>
-                { for stage.lanes.iter().map(row(false)) }
-                { readers(stage) }
-                <div class="axis" aria-hidden="true">
-                    <span></span><div class="scale">{ for stage.ticks.iter().map(tick) }</div>
-                </div>
-                <div class="over" aria-hidden="true"><div class="field">
-                    <span class="hwline" style={left(&stage.committed.at)} />
-                </div></div>
-            </div>
-            if !stage.others.is_empty() {
-                <div class="others">
-                    <span class="muted">{ x.role_none }{ x.colon }</span>
-                    { for stage.others.iter().map(row(true)) }
-                </div>
-            }
+            <table>
+                <thead>
+                    <tr><td></td>{ for headings.map(|it| html! { <th scope="col">{ it }</th> }) }</tr>
+                </thead>
+                <tbody>{ for stage.lanes.iter().map(|lane| row(ui, lane, x)) }</tbody>
+            </table>
+            <div class="cells">{ Html::from_html_unchecked(Rc::clone(&stage.svg).into()) }</div>
         </section>
     }
 }
 
-/// The style that puts something this far from the left.
-pub(super) fn left(at: &str) -> String {
-    format!("left:{at}")
+fn row(ui: &Ui, lane: &Lane, x: &'static Texts) -> Html {
+    let log = lane.log.as_ref();
+    html! {
+        <tr key={lane.broker.0} class={log.map(|_| "lane")}
+            data-testid={format!("broker-{}", lane.broker)} data-status={lane.status.clone()}
+            data-process={lane.process.clone()} data-log-end={log.map(|it| it.end.to_string())}
+            data-hw={log.map(|it| it.high_watermark.to_string())}>
+            <th scope="row">{ buttons(ui, lane, x) }</th>
+            <td class="status">{ &lane.words }</td>
+            <td>{ log.map(|it| count(it.end)) }</td>
+            <td>{ log.map(|it| count(it.high_watermark)) }</td>
+            <td>{ log.map(|it| &it.epochs) }</td>
+        </tr>
+    }
+}
+
+fn buttons(ui: &Ui, lane: &Lane, x: &'static Texts) -> Html {
+    let (broker, quick) = (lane.broker, &lane.quick);
+    let other = (!lane.is_menu_open).then_some(Overlay::Actions(broker));
+    html! {
+        <div class="who">
+            <button class="broker" onclick={ui.say(Msg::Open(other))} aria-haspopup="dialog"
+                aria-expanded={lane.is_menu_open.to_string()}
+                data-testid={format!("menu-{broker}")}>
+                <span class="sign" aria-hidden="true">{ &lane.sign }</span>
+                { x.broker(&broker.to_string()) }
+                if !lane.slow.is_empty() {
+                    <span class="slow" role="img" title={lane.slow.clone()}
+                        aria-label={lane.slow.clone()} data-testid={format!("slow-{broker}")}>
+                        { icon(Icon::Slow) }
+                    </span>
+                }
+                { icon(Icon::Down) }
+            </button>
+            <button class="quick icon" onclick={ui.say(quick.msg.clone())}
+                title={quick.words.clone()} aria-label={quick.words.clone()}
+                data-testid={format!("quick-{broker}")}>
+                { icon(quick.icon) }
+            </button>
+            if lane.is_menu_open {
+                <TreeMenu of={MenuOf::Node(Node::Broker(broker))}
+                    opener={format!("[data-testid=menu-{broker}]")} />
+            }
+        </div>
+    }
 }
 
 fn zoom(ui: &Ui, now: Zoom, x: &'static Texts) -> Html {
@@ -72,36 +111,6 @@ fn zoom(ui: &Ui, now: Zoom, x: &'static Texts) -> Html {
             { for choices.map(button) }
         </span>
     }
-}
-
-/// Below the rows: what the line is, and where the consumers read.
-fn readers(stage: &view::Stage) -> Html {
-    let side = |label: &Label| label.early.then_some("right");
-    let one = |(index, offset, label): &(usize, i64, Label)| {
-        html! {
-            <div class="readers reads"><span></span><div class="field">
-                <span class={classes!("reader", side(label))} style={left(&label.at)}
-                    data-consumer={index.to_string()} data-position={offset.to_string()}>
-                    { &label.words }
-                </span>
-            </div></div>
-        }
-    };
-    let committed = &stage.committed;
-    html! {
-        <>
-            <div class="readers"><span></span><div class="field">
-                <span class={classes!("hw", side(committed))} style={left(&committed.at)}>
-                    { &committed.words }
-                </span>
-            </div></div>
-            { for stage.readers.iter().map(one) }
-        </>
-    }
-}
-
-fn tick(label: &Label) -> Html {
-    html! { <span style={left(&label.at)}>{ &label.words }</span> }
 }
 
 #[derive(Properties, PartialEq)]

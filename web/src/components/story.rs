@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::about::{About, Related};
 use super::before_after::Compared;
 use super::held::use_held;
-use super::prose;
+use super::linked::Linker;
 use super::verdict::{button, once, remarks};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -71,19 +71,24 @@ fn reveal_current(panel: &NodeRef) -> Option<()> {
 }
 
 pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
+    let mut linker = Linker::new(ui, id, &story.settings);
+    let number = |number: &usize| html! { <><b class="phase">{ number }</b>{ " " }</> };
+    // A click anywhere in a step goes to its time. The button is for the keyboard.
     let step = |step: &StoryStep| {
         html! {
-            <li aria-current={step.is_now.then_some("step")}>
-                <button class="quiet" onclick={ui.say(Msg::Seek(step.time))}>
-                    <time>{ &step.label }</time>{ " " }<span>{ prose(&step.text) }</span>
+            <li aria-current={step.is_now.then_some("step")} onclick={ui.say(Msg::Seek(step.time))}>
+                <button class="quiet">
+                    { for step.numbers.iter().map(number) }<time>{ &step.label }</time>
                 </button>
+                { " " }<span>{ linker.prose(&step.text) }</span>
             </li>
         }
     };
+    let steps: Html = story.steps.iter().map(step).collect();
     html! {
         <div class="harm" data-testid={id}>
-            <ol class="steps">{ for story.steps.iter().map(step) }</ol>
-            { for story.notes.iter().map(|note| html! { <p>{ prose(note) }</p> }) }
+            <ol class="steps">{ steps }</ol>
+            { for story.notes.iter().map(|note| html! { <p>{ linker.prose(note) }</p> }) }
         </div>
     }
 }

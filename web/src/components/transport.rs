@@ -66,6 +66,9 @@ pub fn Transport(props: &TransportProps) -> Html {
                 { speed(&ui, props, x) }
             }
             if run.zoomed { { zoom("zoom-whole", x.zoom_run, WindowChange::Whole) } }
+            if let Some((from, to)) = run.failures.filter(|_| !run.zoomed && !props.is_plain) {
+                { zoom("zoom-failures", x.zoom_failures, WindowChange::Range(from, to)) }
+            }
             <Announcer playing={run.playing} />
             if ui.embed { <Release /> } else if !props.is_plain { <PartitionPicker /> }
             if !props.is_logged && !props.tab.has_pane() { <Caption is_whole={run.is_whole} /> }

@@ -1,6 +1,7 @@
 //! The verdict: two lines and one button. Only what limits its truth makes it taller.
 
 use super::held::use_held;
+use super::linked::Linker;
 use super::prose;
 use crate::browser::dom;
 use crate::i18n::Texts;
@@ -23,6 +24,10 @@ pub fn VerdictPanel() -> Html {
     let (second, outdated) = use_held(verdict.and_then(|it| it.second.clone()));
     let Some(verdict) = verdict else { return Html::default() };
     let tone = &verdict.tone;
+    let second = second.as_deref().map(|text| match &verdict.settings {
+        Some(settings) => Linker::new(&ui, "reason", settings).prose(text),
+        None => prose(text),
+    });
     // Without a harm, line two would only say the same.
     let is_replaced = verdict.no_effect.is_some() && matches!(&**tone, "good" | "neutral");
     let held = verdict.expectations.iter().filter(|it| it.observed.is_none()).count();
@@ -33,7 +38,7 @@ pub fn VerdictPanel() -> Html {
             { first_line(&verdict.sentence, verdict.next != Next::Nothing) }
             if !is_replaced {
                 <p class={classes!("second", outdated)} data-testid="reason">
-                    { second.as_deref().map(prose) }
+                    { second }
                 </p>
             }
             <div class="next">{ next(&ui, &verdict.next, x) }</div>

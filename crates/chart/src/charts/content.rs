@@ -2,6 +2,7 @@
 
 mod controllers;
 pub(super) mod faults;
+mod gaps;
 mod leaders;
 pub(super) mod lines;
 mod marks;
@@ -9,6 +10,10 @@ pub(crate) mod partitions;
 pub(super) mod readers;
 pub(super) mod replicas;
 pub(crate) mod segments;
+
+use crate::claims::Labeler;
+use crate::terms::Term;
+use std::rc::Rc;
 
 use super::draw::producers;
 use super::model::{Lane, Plot, Row, Subject, Title, Value};
@@ -54,7 +59,7 @@ impl<'a> Content<'a> {
         };
         let mut plots: Vec<Plot> =
             subjects(frame).into_iter().map(|it| lines::plot(frame, it)).collect();
-        plots.iter_mut().for_each(|plot| marks::add(plot, frame.options.language));
+        plots.iter_mut().for_each(marks::add);
         let mut brokers = Vec::new();
         match &mut plots[..] {
             [one, other] => {
@@ -153,12 +158,13 @@ impl<'a> Content<'a> {
     fn replicas(
         &self,
         frame: &Frame,
-        plots: &[&Plot],
+        plots: &[&Plot<'a>],
         controller: Option<Lane>,
         lanes: Vec<Lane>,
         squeeze: Squeeze,
     ) -> Vec<Row<'_>> {
-        let mut title = Title { text: frame.words.isr_title, ..Title::default() };
+        let mut title =
+            Title { text: frame.words.isr_title, term: Some(Term::Isr), ..Title::default() };
         let is_plotted =
             lanes.is_empty() || squeeze == Squeeze::None && replicas::dips_briefly(frame);
         let isrs = replicas::isrs(frame, plots, is_plotted);
@@ -186,15 +192,17 @@ fn titled(title: Title<'static>, lanes: Vec<Lane>) -> Vec<Row<'static>> {
     title.into_iter().chain(lanes.into_iter().map(Row::Lane)).collect()
 }
 
-fn offsets_title(frame: &Frame, Plot { subject, .. }: &Plot) -> Title<'static> {
+fn offsets_title(frame: &Frame, Plot { subject, total, .. }: &Plot) -> Title<'static> {
     let words = frame.words;
-    let unknown = |_| vec![words.known_offsets.to_owned(), words.unknown.to_owned()];
+    let unknown = |_| vec![words.known_offsets.to_owned(), words.unknown.to_owned()].into();
     Title {
         text: words.offsets_title,
         headings: subject.headings.clone(),
         remarks: frame.observed.map(unknown).unwrap_or_default(),
         value: (!subject.is_earlier).then(|| Value::Committed(subject.id())),
         plot: None,
+        total: total.clone(),
+        term: Some(Term::HighWatermark),
     }
 }
 
@@ -202,11 +210,12 @@ fn offsets_title(frame: &Frame, Plot { subject, .. }: &Plot) -> Title<'static> {
 fn subjects<'a>(frame: &Frame<'a>) -> Vec<Subject<'a>> {
     let (names, axis) = (frame.names, frame.picture.axis);
     let Some(chosen) = frame.partition else { return Vec::new() };
-    let subject = |partition, headings| Subject {
+    let subject = |partition, headings: Vec<String>| Subject {
+        labeler: Rc::clone(&frame.labeler),
         names,
         partition,
         account: frame.account,
-        headings,
+        headings: headings.into(),
         is_earlier: false,
         window: frame.window(),
     };
@@ -227,8 +236,15 @@ fn subjects<'a>(frame: &Frame<'a>) -> Vec<Subject<'a>> {
         if let Some(partition) = all.find(|it| names.partition(it.partition) == name) {
             let window = (axis.from, ghost.run.now().clamp(axis.from, axis.to));
             let before = subject(partition, headings(ghost.headings[0], t.before));
-            let before =
-                Subject { names, account: Some(ghost.account), is_earlier: true, window, ..before };
+            let labeler = Rc::new(Labeler::new(names, frame.options.language));
+            let before = Subject {
+                labeler,
+                names,
+                account: Some(ghost.account),
+                is_earlier: true,
+                window,
+                ..before
+            };
             return vec![before, subject(chosen, headings(ghost.headings[1], t.after))];
         }
     }

@@ -4,6 +4,7 @@ pub(crate) mod faults;
 mod isr;
 mod labels;
 pub(super) mod lanes;
+mod phases;
 mod plot;
 mod points;
 pub(super) mod producers;
@@ -24,10 +25,17 @@ pub(super) fn row(frame: &mut Frame, row: &Row, rect: Rect, plots: &[Plot], is_l
         Row::Title(title) => titles::draw(frame, title, rect),
         Row::Faults => faults::draw(frame, rect),
         Row::Lane(lane) => lanes::draw(frame, lane, rect),
-        Row::Isr(own) => isr::draw(frame, own, rect, is_low),
+        Row::Isr(own) => {
+            frame
+                .overlay
+                .earlier
+                .extend((own.subject.is_earlier && !own.names.is_empty()).then_some(rect));
+            isr::draw(frame, own, rect, is_low);
+        }
         Row::LineNames(plot) => _ = titles::name_lines(frame, plot, rect.bottom() - 5.0),
         Row::Plot(own) => {
             frame.picture.push(Class::OffsetsPlot, Shape::Rect(rect));
+            frame.overlay.earlier.extend(own.subject.is_earlier.then_some(rect));
             if is_low {
                 titles::draw_beside(frame, frame.words.offsets_title, &own.subject.headings, rect);
             }

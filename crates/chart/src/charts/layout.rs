@@ -39,6 +39,7 @@ impl Frame<'_> {
             };
         self.picture.axis.x1 = self.picture.width - self.right_margin(is_low);
         self.place(&rows, squeeze, plot, &content.plots);
+        self.overlay.claims = self.labeler.take_claims();
         (self.picture, self.overlay)
     }
 
@@ -163,8 +164,9 @@ impl Frame<'_> {
 
     fn right_margin(&self, is_low: bool) -> f64 {
         let history = self.names.history;
-        let has_readers =
-            self.has_groups() || !history.consumers.is_empty() || !history.last_stable.is_empty();
+        let has_readers = self.names.has_groups()
+            || !history.consumers.is_empty()
+            || !history.last_stable.is_empty();
         match self.is_narrow() {
             true => self.edge().max(4.0),
             false if has_readers || !is_low && self.picture.width >= 700.0 => self.edge() + 102.0,

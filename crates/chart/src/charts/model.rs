@@ -1,17 +1,19 @@
-//! What charts show, in times and offsets. A list of texts says one thing, the longest first.
+//! What charts show, in times and offsets.
 
 use crate::account::{Account, PartitionAccount, Records};
+use crate::claims::{Fall, Labeler, Members, Statement};
 use crate::frame::Frame;
 use crate::look::Tone;
 use crate::names::Names;
 use crate::options::PanelKind;
 use crate::pyramid::SeriesKey;
 use crate::shapes::Class;
-use highwater_protocol::{NodeId, Offset, PartitionId, Time, order};
+use crate::terms::Term;
+use highwater_protocol::{Offset, PartitionId, Time, order};
 use highwater_sim::ledger::Interval;
 use highwater_sim::{PartitionHistory, Series};
-
-pub(super) type Texts = Vec<String>;
+use highwater_words::Wordings;
+use std::rc::Rc;
 
 /// One partition in one run.
 #[derive(Clone)]
@@ -20,15 +22,21 @@ pub(super) struct Subject<'a> {
     pub partition: &'a PartitionHistory,
     pub account: Option<&'a Account>,
     /// What tells it from others; empty if there are none.
-    pub headings: Texts,
+    pub headings: Wordings,
     pub is_earlier: bool,
     /// The part of the time axis that its run has.
     pub window: Interval,
+    pub labeler: Rc<Labeler<'a>>,
 }
 
 impl<'a> Subject<'a> {
     pub fn id(&self) -> PartitionId {
         self.partition.partition
+    }
+
+    /// The words for something that is true of it during a span.
+    pub fn claim(&self, span: Interval, statement: impl Into<Statement>) -> Wordings {
+        self.labeler.label(self.id(), span, statement.into())
     }
 
     pub fn own_account(&self) -> Option<&'a PartitionAccount> {
@@ -40,7 +48,7 @@ pub(super) enum Row<'a> {
     Title(Title<'a>),
     Faults,
     Lane(Lane),
-    Isr(Isr),
+    Isr(Isr<'a>),
     /// The names of a plot's lines, where they fit neither in the margin nor beside the title.
     LineNames(&'a Plot<'a>),
     Plot(&'a Plot<'a>),
@@ -50,12 +58,15 @@ pub(super) enum Row<'a> {
 #[derive(Default)]
 pub(super) struct Title<'a> {
     pub text: &'static str,
-    pub headings: Texts,
-    pub remarks: Texts,
+    pub headings: Wordings,
+    pub remarks: Wordings,
     /// Takes the place of the remark where there is a clock.
     pub value: Option<Value>,
     /// The plot whose lines are named beside it.
     pub plot: Option<&'a Plot<'a>>,
+    /// The verdict's harm, where no one band has all of it.
+    pub total: Wordings,
+    pub term: Option<Term>,
 }
 
 /// What stands beside a title, and follows the clock.
@@ -65,8 +76,8 @@ pub(super) enum Value {
     Committed(PartitionId),
     /// Of a group, by its index.
     Lag(usize),
-    /// When each partition took no writes, and how many partitions there are.
-    Writes(Vec<Interval>, usize),
+    /// Each partition, and when it took no writes.
+    Writes(Vec<PartitionId>, Vec<Interval>),
 }
 
 #[derive(Clone)]
@@ -74,7 +85,7 @@ pub(super) struct Lane {
     pub kind: PanelKind,
     /// The brokers, the partition or the group, for [`Panel::rows`](crate::Panel::rows).
     pub ids: Vec<u16>,
-    pub names: Texts,
+    pub names: Wordings,
     /// Who its tooltips are about, if its name doesn't say.
     pub owner: Option<String>,
     pub bands: Vec<Band>,
@@ -82,7 +93,7 @@ pub(super) struct Lane {
 }
 
 impl Lane {
-    pub fn new(kind: PanelKind, id: Option<u16>, names: Texts, bands: Vec<Band>) -> Lane {
+    pub fn new(kind: PanelKind, id: Option<u16>, names: Wordings, bands: Vec<Band>) -> Lane {
         Lane { kind, ids: Vec::from_iter(id), names, bands, owner: None, summary: None }
     }
 }
@@ -93,6 +104,7 @@ pub(super) struct Summary {
     pub sentence: String,
     pub is_chosen: bool,
     pub losses: Vec<(Time, u64)>,
+    pub members: Vec<PartitionId>,
 }
 
 /// A stretch of a lane in one state.
@@ -100,30 +112,24 @@ pub(super) struct Summary {
 pub(super) struct Band {
     pub span: Interval,
     pub class: Class,
-    pub texts: Texts,
+    pub texts: Wordings,
     /// The state in full, for the tooltip.
     pub note: String,
 }
 
 impl Band {
-    pub fn new(span: Interval, class: Class, texts: Texts) -> Band {
+    pub fn new(span: Interval, class: Class, texts: Wordings) -> Band {
         Band { span, class, note: texts.first().cloned().unwrap_or_default(), texts }
     }
 }
 
-pub(super) struct Isr {
-    pub names: Texts,
+pub(super) struct Isr<'a> {
+    pub subject: Subject<'a>,
+    pub names: Wordings,
     /// `None` where it is unknown.
     pub steps: Vec<(Interval, Option<Members>)>,
     /// The top of its step plot. `None` below the brokers' lanes, which show as much.
     pub most: Option<i64>,
-}
-
-#[derive(PartialEq)]
-pub(super) struct Members {
-    pub brokers: Vec<NodeId>,
-    pub minimum: Option<i64>,
-    pub has_leader: bool,
 }
 
 /// Offsets over time.
@@ -135,6 +141,9 @@ pub(super) struct Plot<'a> {
     pub strays: Vec<Line<'a>>,
     pub marks: Vec<Marks>,
     pub gaps: Vec<Gap>,
+    /// The verdict's harm in all, if its bands have labels of their own.
+    pub total: Wordings,
+    pub falls: Vec<(Fall, Wordings)>,
     pub extent: (Offset, Offset),
 }
 
@@ -142,7 +151,7 @@ pub(super) type Piece<'a> = (SeriesKey, &'a Series, Interval);
 
 pub(super) struct Line<'a> {
     pub class: Class,
-    pub names: Texts,
+    pub names: Wordings,
     pub note: String,
     /// Ascending and apart.
     pub pieces: Vec<Piece<'a>>,
@@ -165,7 +174,7 @@ pub(super) struct Marks {
     /// Of the records, and of the label's box.
     pub classes: (Class, Class),
     pub records: Vec<Records>,
-    pub texts: Texts,
+    pub texts: Wordings,
     pub tone: Tone,
     /// Whether it is the verdict's harm.
     pub is_point: bool,
@@ -174,13 +183,17 @@ pub(super) struct Marks {
 /// A time in which nothing got through.
 pub(super) struct Gap {
     pub span: Interval,
-    pub texts: Texts,
+    pub texts: Wordings,
     pub is_point: bool,
+    pub phases: Vec<Phase>,
 }
 
-/// The texts of a message with `|` between them.
-pub(super) fn split(texts: &str) -> Texts {
-    texts.split('|').map(str::to_owned).collect()
+/// The part of a gap in which one thing was in the way.
+pub(super) struct Phase {
+    pub span: Interval,
+    /// That of the story's step.
+    pub number: Option<usize>,
+    pub reason: Wordings,
 }
 
 /// Whether one of these intervals, which are ascending and apart, has this instant.
@@ -211,22 +224,36 @@ pub(super) fn cut((from, to): Interval, mut times: Vec<Time>) -> Vec<Interval> {
     times.windows(2).map(|pair| (pair[0], pair[1])).collect()
 }
 
-/// The bands of a span whose state can change at these times only. A state without texts has none.
+/// What a lane shows at an instant.
+#[derive(PartialEq)]
+pub(super) enum Shown {
+    Claim(Class, Statement),
+    /// Where nothing is known, or nothing can be told apart.
+    Words(Class, Wordings),
+    Nothing,
+}
+
+/// The bands of a span whose state can change at these times only.
 pub(super) fn bands(
     span: Interval,
     times: Vec<Time>,
-    state_at: &dyn Fn(Time) -> (Class, Texts),
+    shown_at: &dyn Fn(Time) -> Shown,
+    claim: &dyn Fn(Interval, Statement) -> Wordings,
 ) -> Vec<Band> {
-    let mut found: Vec<Band> = Vec::new();
+    let mut found: Vec<(Interval, Shown)> = Vec::new();
     for span in cut(span, times) {
-        let (class, texts) = state_at(span.0);
+        let shown = shown_at(span.0);
         match found.last_mut() {
-            Some(last) if last.class == class && last.texts == texts => last.span.1 = span.1,
-            _ => found.push(Band::new(span, class, texts)),
+            Some(last) if last.1 == shown => last.0.1 = span.1,
+            _ => found.push((span, shown)),
         }
     }
-    found.retain(|band| !band.texts.is_empty());
-    found
+    let band = |(span, shown)| match shown {
+        Shown::Claim(class, statement) => Some(Band::new(span, class, claim(span, statement))),
+        Shown::Words(class, wordings) => Some(Band::new(span, class, wordings)),
+        Shown::Nothing => None,
+    };
+    found.into_iter().filter_map(band).collect()
 }
 
 impl Frame<'_> {

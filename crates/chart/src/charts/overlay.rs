@@ -1,21 +1,29 @@
 //! What a page needs in order to lay a clock, values and handles over the charts.
 
-use super::model::{Texts, Value};
+use super::model::Value;
 use super::zoom::Zoom;
+use crate::claims::{Claim, Labeler, OfGroup, OfLog, OfPartitions, Statement};
 use crate::look::SMALL;
 use crate::look::text::text_width;
+use crate::names::Names;
 use crate::options::PanelKind;
 use crate::shapes::{Chart, Class, Item, Rect, Shape};
-use crate::words::listed;
+use crate::terms::Term;
+
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::{History, Run};
-use highwater_words::{ChartTexts, Lang, count};
+use highwater_words::Lang;
 
 /// Internal: the parts of the charts that react, or that follow the clock.
 #[derive(Clone, Debug, Default)]
 pub struct Overlay {
     pub faults: Vec<FaultName>,
     pub zooms: Vec<Zoom>,
+    pub terms: Vec<(Term, Rect)>,
+    /// The charts that are of the earlier run alone.
+    pub earlier: Vec<Rect>,
+    /// Those of the labels and tooltips of the later run.
+    pub claims: Vec<Claim>,
     pub(super) values: Vec<(Rect, Value, Lang)>,
 }
 
@@ -45,43 +53,47 @@ impl Overlay {
     /// What stands beside the titles at an instant, each in a box that it fits as small text.
     pub fn values(&self, run: &Run, time: Time) -> Vec<(Rect, String)> {
         let each = self.values.iter().filter_map(|(rect, value, lang)| {
-            let mut texts =
-                value.at(run.history(), time, highwater_words::chart(*lang))?.into_iter();
-            Some((*rect, texts.find(|text| text_width(text, SMALL, false) <= rect.width)?))
+            let (id, statement) = value.at(run.history(), time)?;
+            let texts =
+                Labeler::new(Names::of(run, *lang), *lang).label(id, (time, time), statement);
+            let text = texts.iter().find(|text| text_width(text, SMALL, false) <= rect.width)?;
+            Some((*rect, text.clone()))
         });
         each.collect()
+    }
+
+    /// What those values claim.
+    pub fn claims_at(&self, run: &Run, time: Time) -> Vec<Claim> {
+        let each = self.values.iter().filter_map(|(_, value, _)| value.at(run.history(), time));
+        each.map(|(partition, statement)| Claim { partition, span: (time, time), statement })
+            .collect()
     }
 }
 
 impl Value {
-    fn at(&self, history: &History, time: Time, words: &ChartTexts) -> Option<Texts> {
+    fn at(&self, history: &History, time: Time) -> Option<(PartitionId, Statement)> {
         Some(match self {
             Value::Isr(id) => {
                 let partition = history.partition(*id)?;
                 let state = &partition.change_at(time)?.2.registration;
-                let share = words.isr_value(&count(state.isr.len()), &count(state.replicas.len()));
+                let (size, replicas) = (state.isr.len(), state.replicas.len());
                 let minimum = partition.min_insync_replicas.at(time);
-                let long = minimum.map(|it| listed(words, &share, words.minimum(&count(it))));
-                long.into_iter().chain([share]).collect()
+                (*id, OfLog::InSync { size, replicas, minimum }.into())
             }
             Value::Committed(id) => {
-                let offset = count(history.partition(*id)?.high_watermark.at(time).unwrap_or(0));
-                // A group has a committed offset too.
-                let long =
-                    history.groups.first().map(|_| format!("{} {offset}", words.high_watermark));
-                long.into_iter().chain([offset]).collect()
+                let offset = history.partition(*id)?.high_watermark.at(time).unwrap_or(0);
+                (*id, OfLog::Committed(offset).into())
             }
             Value::Lag(group) => {
                 let own = history.groups.get(*group)?;
-                own.partitions.iter().find_map(|it| it.committed_at(time))?;
-                vec![words.mark_behind(&count(own.lag(history, time)))]
+                let first = own.partitions.iter().find(|it| it.committed_at(time).is_some())?;
+                (first.partition, OfGroup::TotalLag(own.lag(history, time) as i64).of(*group))
             }
-            Value::Writes(stops, all) => {
+            Value::Writes(ids, stops) => {
                 // An outage that the run ends in still lasts at its last instant.
                 let time = time.min(Time(history.now.0.saturating_sub(1)));
                 let stopped = stops.iter().filter(|(from, to)| (*from..*to).contains(&time));
-                let (some, all) = (count(all - stopped.count()), count(*all));
-                vec![words.writes_value(&some, &all), words.isr_value(&some, &all)]
+                (ids[0], OfPartitions::TakeWrites(ids.len() - stopped.count()).of(ids))
             }
         })
     }

@@ -3,7 +3,7 @@
 
 use super::content::{Content, Squeeze, faults, lines, replicas};
 use super::draw::titles::name_class;
-use super::model::{Line, Plot, Row, Subject, Title, split};
+use super::model::{Line, Plot, Row, Subject, Title};
 use crate::frame::Frame;
 use crate::picture::parts::{Part, Parts};
 use crate::pyramid::SeriesKey;
@@ -99,6 +99,9 @@ fn reduce(plot: &mut Plot, parts: Parts) {
     plot.lines.push(lines::written(subject));
     plot.lines.iter_mut().for_each(|line| line.note.clone_from(&line.names[0]));
     plot.strays.clear();
+    // The reasons of phases and falls have words that a figure may not have explained yet.
+    plot.falls.clear();
+    plot.gaps.iter_mut().for_each(|gap| gap.phases.clear());
     plot.marks.retain(|marks| {
         parts.has(match marks.classes.0 {
             Class::Lost | Class::AtRisk | Class::Cut => Part::Lost,
@@ -116,7 +119,7 @@ fn acknowledged<'a>(subject: &Subject<'a>) -> Option<Line<'a>> {
     let [producer] = &subject.names.history.producers[..] else { return None };
     subject.headings.is_empty().then(|| Line {
         class: Class::HighWatermark,
-        names: split(subject.names.words.acknowledged),
+        names: subject.names.words.acknowledged.into(),
         note: String::new(),
         pieces: vec![(SeriesKey::Acknowledged, &producer.acknowledged, subject.window)],
     })
@@ -131,7 +134,7 @@ fn slowest_follower<'a>(subject: &Subject<'a>) -> Option<Line<'a>> {
     })?;
     Some(Line {
         class: Class::LogEnd,
-        names: vec![subject.names.words.broker(&slowest.broker.to_string())],
+        names: subject.names.words.broker(&slowest.broker.to_string()).into(),
         note: String::new(),
         pieces: vec![lines::log(subject, slowest, subject.window)],
     })

@@ -256,7 +256,7 @@ impl<'a> Drawing<'a> {
         for segment in segments.unwrap_or_default() {
             let (from, to) = (axis.x_clamped(segment.from), axis.x_clamped(segment.to));
             let band = Rect::from_edges(from, line.y, to.max(from + 1.0), line.bottom());
-            let said = segments::texts(frame, segment).swap_remove(0);
+            let said = segments::name(frame, (partition.partition, broker), segment);
             let state = self.subject.tagged(partition.partition, said.clone());
             let note = says(frame.words, frame.words.broker(&broker.to_string()), state);
             frame.of_broker(segment.class, broker, Shape::Rect(band), Some(note));

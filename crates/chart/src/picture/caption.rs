@@ -14,7 +14,7 @@ use crate::cover::Severity;
 use crate::svg::Num;
 use crate::words::listed;
 use highwater_protocol::{Micros, Time};
-use highwater_words::count;
+use highwater_words::{Wordings, count};
 
 /// For so long, a turning point matters more to the caption than a followed record.
 const NEWS: Micros = Micros::from_millis(500);
@@ -57,9 +57,8 @@ impl ClusterPicture {
             _ => String::new(),
         };
         // The first step names the record, and further ones refer to it.
-        let worded = |(index, step): (usize, &'static str)| {
-            let (long, short) = step.split_once('|').unwrap_or((step, step));
-            if index == 0 { long } else { short }.to_owned()
+        let worded = |(index, step): (usize, Wordings)| {
+            if index == 0 { step.longest() } else { step.shortest() }.to_owned()
         };
         let steps =
             reasons.iter().filter_map(|reason| self.slowed_step(*reason)).enumerate().map(worded);
@@ -100,16 +99,16 @@ impl ClusterPicture {
         Some((told.iter().map(|it| it.gravity).max()?, self.words().at(&when, &text)))
     }
 
-    fn slowed_step(&self, reason: Reason) -> Option<&'static str> {
+    fn slowed_step(&self, reason: Reason) -> Option<Wordings> {
         let words = self.words();
         Some(match reason {
-            Reason::Trip(Kind::Send) => words.step_send,
-            Reason::Trip(Kind::Copy) => words.step_copy,
-            Reason::Trip(Kind::Confirm) => words.step_confirm,
-            Reason::Commit => words.step_commit,
-            Reason::Trip(Kind::Acknowledge) => words.step_acknowledge,
-            Reason::Trip(Kind::Refuse) => words.step_refuse,
-            Reason::Trip(Kind::Read) => words.step_read,
+            Reason::Trip(Kind::Send) => words.step_send.into(),
+            Reason::Trip(Kind::Copy) => words.step_copy.into(),
+            Reason::Trip(Kind::Confirm) => words.step_confirm.into(),
+            Reason::Commit => words.step_commit_wordings(),
+            Reason::Trip(Kind::Acknowledge) => words.step_acknowledge_wordings(),
+            Reason::Trip(Kind::Refuse) => words.step_refuse.into(),
+            Reason::Trip(Kind::Read) => words.step_read_wordings(),
             Reason::Failure | Reason::Trip(Kind::Heartbeat) => return None,
         })
     }

@@ -29,7 +29,7 @@ impl ClusterPicture {
 
     /// Internal: the same without a caption, and with what can be clicked.
     #[doc(hidden)]
-    pub fn scene(
+    pub fn render(
         &self,
         run: &Run,
         time: Time,
@@ -44,7 +44,7 @@ impl ClusterPicture {
     /// Internal: the chosen partition beside that of an earlier run, each below its heading.
     #[doc(hidden)]
     #[expect(clippy::too_many_arguments, reason = "those of `scene`, and the other run")]
-    pub fn scene_beside(
+    pub fn render_beside(
         &self,
         run: &Run,
         before: (&ClusterPicture, &Run),
@@ -81,19 +81,37 @@ impl ClusterPicture {
         scene(canvas.drawing, &layout, time)
     }
 
-    /// Internal: the height of a scene of this width at which nothing gives way.
+    /// Internal: the logs without the cards, as high as they need to be. With `is_tail`, their tips
+    /// get all the cells that there is room for.
+    #[doc(hidden)]
+    pub fn render_logs(
+        &self,
+        run: &Run,
+        when: (Time, &Motion),
+        width: u32,
+        is_tail: bool,
+    ) -> RenderedCluster {
+        let needs = self.needs(run, false).without_cards();
+        let width = width.max(Options::WIDTH_MIN).into();
+        let layout = Layout::new(&needs, (width, Layout::heights(&needs, width).1));
+        let mut canvas = Canvas::new(&layout, true);
+        canvas.tip_cells = Some(if is_tail { width as i64 } else { 3 });
+        scene(self.draw_on(canvas, run, &layout, when), &layout, when.0)
+    }
+
+    /// Internal: the height at which nothing gives way in this width.
     #[doc(hidden)]
     pub fn natural_height(&self, run: &Run, width: u32) -> u32 {
         Layout::heights(&self.needs(run, false), width.into()).1 as u32
     }
 
-    /// Internal: the least height of a scene of this width.
+    /// Internal: the least height in this width.
     #[doc(hidden)]
     pub fn least_height(&self, run: &Run, width: u32) -> u32 {
         Layout::heights(&self.needs(run, false), width.into()).0 as u32
     }
 
-    /// Internal: the least and the natural height of [`ClusterPicture::scene_beside`].
+    /// Internal: the least and the natural height of [`ClusterPicture::render_beside`].
     #[doc(hidden)]
     pub fn heights_beside(
         &self,
@@ -139,12 +157,21 @@ impl ClusterPicture {
         when: (Time, &Motion),
         still: bool,
     ) -> Drawing {
+        self.draw_on(Canvas::new(layout, still), run, layout, when)
+    }
+
+    fn draw_on(
+        &self,
+        mut canvas: Canvas,
+        run: &Run,
+        layout: &Layout,
+        when: (Time, &Motion),
+    ) -> Drawing {
         let panes = self.logs.iter().zip(&layout.panes);
         let trips: Vec<_> =
             panes.clone().map(|(facts, _)| self.under_way(run, facts, when)).collect();
         run.probe(when.0, |probe| {
             let whole = Instant::new((self, run), (self.chosen(), &self.cast), probe, when);
-            let mut canvas = Canvas::new(layout, still);
             canvas.caption(&whole);
             canvas.cards(&whole);
             if let (Form::Grid(grid), Some(table)) = (&self.form, &layout.table) {
@@ -156,6 +183,7 @@ impl ClusterPicture {
                     .is_whole
                     .then(|| Instant::new((self, run), (facts, &facts.cast), probe, when));
                 canvas.pane(own.as_ref().unwrap_or(&whole), pane, None, trips);
+                own.iter().for_each(|own| canvas.keep_claims(own));
             }
             canvas.conclude(&whole);
             canvas.drawing

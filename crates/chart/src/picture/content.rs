@@ -13,16 +13,17 @@ mod producers;
 mod program;
 mod readers;
 mod records;
+mod replaced;
 mod returns;
 mod transactions;
 mod waits;
 
 pub use instant::Instant;
-pub use note::{Note, Rank, seconds};
+pub use note::{Note, Rank};
 
 use super::rendered::{Node, Party};
 use highwater_protocol::{NodeId, Offset};
-use highwater_sim::Process;
+
 use std::ops::Range;
 
 /// A client, a group, the controllers, or the brokers without a replica.
@@ -37,7 +38,8 @@ pub struct Card {
 pub struct Member {
     pub node: Node,
     pub name: String,
-    pub process: Process,
+    /// What is wrong with its process.
+    pub trouble: Option<Note>,
     /// The active controller, or the consumer that has the partition.
     pub is_active: bool,
 }
@@ -50,6 +52,8 @@ pub enum State {
     /// Acknowledged, and in no other log.
     Alone,
     Lost,
+    /// At the offsets of lost or truncated records, while those are in sight.
+    Newer,
     /// In a log that is out of reach.
     Down,
     /// Removed by retention.
@@ -79,6 +83,7 @@ pub struct Log {
     pub last_stable: Option<(Offset, Note)>,
     /// What is said about some records, the most important first.
     pub brackets: Vec<Bracket>,
+    pub replaced: Option<Replaced>,
     pub readers: Vec<Reading>,
     pub numbers: Option<Numbers>,
     pub writes: Vec<Write>,
@@ -101,7 +106,7 @@ pub struct Row {
     pub spans: Vec<Span>,
     /// Where the truncated records end whose places are still empty; `end` without any.
     pub former_end: Offset,
-    pub fetch: Option<Fetch>,
+    pub source: Option<Source>,
     /// The records that it lacks, if those are more than usual.
     pub behind: Option<Bracket>,
     /// Acknowledged records that are neither committed nor in another log.
@@ -110,11 +115,20 @@ pub struct Row {
     pub notes: Vec<Note>,
 }
 
-/// A follower asks for the record after its last.
+/// The broker that a follower copies from.
 #[derive(Clone, Copy)]
-pub struct Fetch {
-    pub leader: NodeId,
+pub struct Source {
+    pub broker: NodeId,
     pub is_cut: bool,
+    /// Whether the follower is asking for the record after its last.
+    pub is_asked: bool,
+}
+
+/// Offsets at which the leader has other records than some replicas have, or just had.
+pub struct Replaced {
+    pub bracket: Bracket,
+    pub older: Vec<NodeId>,
+    pub newer: Vec<NodeId>,
 }
 
 /// Where a client sends its records.

@@ -8,7 +8,9 @@ mod grid;
 mod labels;
 mod messages;
 mod pane;
+mod paths;
 mod pointers;
+mod replaced;
 mod sessions;
 
 pub use messages::Token;
@@ -21,7 +23,9 @@ use super::rendered::{Node, RenderedCluster, Target};
 use super::sketch::{Layer, Sketch, rounded};
 use crate::shapes::Rect;
 use crate::svg::Escaped;
+use crate::terms::Term;
 use crate::words::listed;
+use highwater_protocol::Offset;
 use highwater_words::count;
 use labels::{Line, Side};
 
@@ -52,6 +56,12 @@ pub(super) struct Canvas<'a> {
     clients: Vec<(Node, Rect)>,
     /// Urgent notes of cards that have given way.
     remarks: Vec<Note>,
+    /// The notes below cells.
+    grounds: Vec<Rect>,
+    /// Where the last note was written.
+    last_note: Rect,
+    /// How many cells a log's tip gets, if the reader has chosen that.
+    pub tip_cells: Option<Offset>,
 }
 
 impl<'a> Canvas<'a> {
@@ -68,6 +78,9 @@ impl<'a> Canvas<'a> {
             point: None,
             clients,
             remarks,
+            grounds: Vec::new(),
+            last_note: Rect::default(),
+            tip_cells: None,
         }
     }
 
@@ -91,6 +104,16 @@ impl<'a> Canvas<'a> {
         if instant.shows(Part::Lost) {
             self.drawing.said.push(instant.words().lost_so_far(&count(instant.lost(None))));
         }
+        self.keep_claims(instant);
+    }
+
+    pub fn keep_claims(&mut self, instant: &Instant) {
+        self.drawing.scene.claims.append(&mut instant.labeler.take_claims());
+    }
+
+    /// Lets a page explain the note that was written last.
+    fn explain(&mut self, term: Term) {
+        self.drawing.scene.terms.push((term, self.last_note));
     }
 
     fn add(&mut self, layer: Layer, element: String) {

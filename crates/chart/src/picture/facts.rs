@@ -7,6 +7,7 @@ pub mod grid;
 pub mod losses;
 
 use super::trips::Traffic;
+use crate::claims::Fall;
 use crate::topics::{is_ordinary, ordinary};
 use cast::Cast;
 use copies::Copies;
@@ -98,6 +99,7 @@ pub struct Facts {
     pub decided: Decided,
     /// Where two replicas have different records in the end, for good.
     pub diverged: Vec<([NodeId; 2], Range<Offset>)>,
+    pub falls: Vec<Fall>,
     pub traffic: Traffic,
 }
 
@@ -118,6 +120,7 @@ impl Facts {
             copies: Copies::new(run, ledger, partition),
             decided: Decided::new(ledger, partition),
             diverged,
+            falls: crate::falls::of(own),
             traffic: Traffic::new(run, partition),
         }
     }

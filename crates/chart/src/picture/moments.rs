@@ -5,6 +5,7 @@ use super::facts::cast::{Cast, Reader, Writer};
 use super::facts::copies::Copies;
 use super::facts::losses::Losses;
 use super::parts::Part;
+use crate::claims::{Fall, FallCause};
 use crate::names::Names;
 use crate::topics::ordinary;
 use crate::words::{listed, says};
@@ -75,7 +76,7 @@ pub(super) fn of(
     moments
 }
 
-pub(super) fn skip_cause(words: &FlowTexts, cause: SkipCause) -> &'static str {
+pub(crate) fn skip_cause(words: &FlowTexts, cause: SkipCause) -> &'static str {
     match cause {
         SkipCause::Replaced => words.skip_replaced,
         SkipCause::Retention => words.skip_retention,
@@ -315,25 +316,16 @@ impl Teller<'_> {
 
     /// Where the high watermark fell and stayed low, although the new leader has the records.
     fn falls(&self) -> impl Iterator<Item = Moment> {
-        let marks = &self.own.high_watermark;
-        self.own.changes.windows(2).filter_map(move |pair| {
-            let leader = pair[1]
-                .2
-                .registration
-                .leader
-                .filter(|new| Some(*new) != pair[0].2.registration.leader)?;
-            let (before, next) = (marks.at(pair[1].0)?, marks.count_until(pair[1].0));
-            let (time, after) = (next < marks.len()).then(|| marks.get(next))?;
-            let has_fallen = marks.at(time + TOGETHER)? < before
-                && after < before
-                && self.own.replica(leader)?.log_end_offset.at(time)? >= before;
-            let leads = self.own.changes_until(time).last()?.2.registration.leader == Some(leader);
-            (has_fallen && leads && !self.cast.is_whole).then(|| Moment {
-                time,
+        let stays =
+            |fall: &Fall| self.own.high_watermark.at(fall.time + TOGETHER) < Some(fall.from);
+        let all = crate::falls::of(self.own).into_iter().filter(|_| !self.cast.is_whole);
+        all.filter(move |fall| fall.cause == FallCause::EarlierMark && stays(fall)).map(|fall| {
+            Moment {
+                time: fall.time,
                 gravity: Gravity::Change,
                 part: Part::Details,
-                text: self.words.mark_fell(&count(after)),
-            })
+                text: self.words.mark_fell(&count(fall.to)),
+            }
         })
     }
 

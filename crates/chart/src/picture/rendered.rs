@@ -1,8 +1,10 @@
 //! Internal, and no part of the released interface: the picture of the cluster for a page on which
 //! its parts can be clicked.
 
+use crate::claims::Claim;
 use crate::cover::Severity;
 use crate::shapes::Rect;
+use crate::terms::Term;
 use highwater_protocol::{NodeId, Offset, PartitionId};
 
 /// Where a message comes from or goes to. Clients are named by their index in the schedule.
@@ -75,6 +77,9 @@ pub struct RenderedCluster {
     /// For each cell or stack of each log: its right edge as a share of the log's target, and its
     /// last offset.
     pub cells: Vec<(NodeId, Vec<(f64, Offset)>)>,
+    pub terms: Vec<(Term, Rect)>,
+    /// Those of its labels and tooltips.
+    pub claims: Vec<Claim>,
 }
 
 /// What is happening, in a line.

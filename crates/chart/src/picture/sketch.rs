@@ -64,9 +64,10 @@ impl<'a> Pen<'a> {
     pub fn wrap<'t>(&self, mut text: &'t str, room: f64, most: usize) -> Option<Vec<&'t str>> {
         let mut lines = Vec::new();
         while self.width(text) > room {
-            // Chinese breaks before any ideograph.
-            let breaks =
-                text.char_indices().skip(1).filter(|own| matches!(own.1, ' ' | '一'..='鿿'));
+            // Chinese breaks before any ideograph, and an error's name after an underscore.
+            let breaks = text.char_indices().skip(1).filter(|(at, next)| {
+                matches!(next, ' ' | '一'..='鿿') || text[..*at].ends_with('_')
+            });
             let (end, _) = breaks.take_while(|own| self.width(&text[..own.0]) <= room).last()?;
             // A clause is better kept whole.
             let clause = text[..end].rfind([':', ',']).map(|at| at + 1);

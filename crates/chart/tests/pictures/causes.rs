@@ -12,12 +12,12 @@ const SIZE: (u32, u32) = (924, 300);
 const TOPIC: &str = "topic orders replicas=[1,2,3]\nproducer web acks=all rate=10/s\n";
 
 fn drawn(run: &Run, millis: u64) -> String {
-    flow(run, Lang::En).scene(run, Time(millis * 1_000), SIZE, &Motion::Paused, true).svg
+    flow(run, Lang::En).render(run, Time(millis * 1_000), SIZE, &Motion::Paused, true).svg
 }
 
 fn marks(script: &str) -> String {
     let run = run(script);
-    let scene = flow(&run, Lang::En).with_controls(true).scene(
+    let scene = flow(&run, Lang::En).with_controls(true).render(
         &run,
         run.now(),
         SIZE,

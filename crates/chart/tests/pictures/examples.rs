@@ -106,7 +106,7 @@ fn flaws_of(run: &Run, opens_at: Option<Time>, sizes: Sizes) -> Vec<String> {
         for (index, ((flow, is_whole), size)) in
             flows.iter().flat_map(|own| sizes.map(|it| (own, it))).enumerate()
         {
-            let scene = flow.scene(run, time, size, &Motion::Paused, true);
+            let scene = flow.render(run, time, size, &Motion::Paused, true);
             let mut flaws = flaws(&scene.svg);
             frames.extend((frames.len() == index).then(|| frame(&scene)));
             flaws.extend((frames[index] != frame(&scene)).then(|| "the layout jumps".to_owned()));

@@ -2,6 +2,7 @@
 //! say what happened.
 
 mod causes;
+mod claims;
 mod comparison;
 mod examples;
 mod figures;

@@ -26,7 +26,7 @@ fn pictures(run: &Run, parts: Option<&str>, millis: u64) -> Vec<String> {
     let each = [340, 690].into_iter().flat_map(|width| {
         let size = (width, flow.natural_height(run, width));
         [Motion::Paused, Motion::Playing(Pace::steady(1_000_000))]
-            .map(|motion| flow.scene(run, Time(millis * 1_000), size, &motion, false).svg)
+            .map(|motion| flow.render(run, Time(millis * 1_000), size, &motion, false).svg)
     });
     each.collect()
 }
@@ -113,7 +113,7 @@ fn figures_are_low_and_legible_at_every_instant() {
             assert!(flow.natural_height(&run, 340) <= most, "{parts}");
             for time in (0..run.now().0).step_by(700_000).map(Time) {
                 for size in [300, 340, 690].map(|it| (it, flow.natural_height(&run, it))) {
-                    let found = flaws(&flow.scene(&run, time, size, &Motion::Paused, true).svg);
+                    let found = flaws(&flow.render(&run, time, size, &Motion::Paused, true).svg);
                     assert!(found.is_empty(), "{parts} {size:?} {time}: {found:?}");
                 }
             }

@@ -19,7 +19,7 @@ fn on_arrival(run: &Run) -> ClusterPicture {
 
 fn scene(script: &str, millis: u64) -> RenderedCluster {
     let run = run(script);
-    on_arrival(&run).scene(&run, Time(millis * 1_000), SIZE, &Motion::Paused, false)
+    on_arrival(&run).render(&run, Time(millis * 1_000), SIZE, &Motion::Paused, false)
 }
 
 /// What the cells of a colour read, row by row.
@@ -102,7 +102,7 @@ fn fast_records_play_as_stacks_and_the_line_stands_still() {
     let run = run(hard_case("rate"));
     let (flow, playing) = (on_arrival(&run), Motion::Playing(Pace::steady(1_000_000)));
     let lines = (0..60).map(|frame| {
-        let own = flow.scene(&run, Time(3_000_000 + frame * 16_667), SIZE, &playing, false);
+        let own = flow.render(&run, Time(3_000_000 + frame * 16_667), SIZE, &playing, false);
         assert!(
             cells(&own, "accent").split(' ').all(|it| it.contains('–'))
                 && cells(&own, "pale").is_empty()
@@ -160,7 +160,7 @@ fn two_partitions_or_runs_share_their_brokers() {
     );
     let (before, after) = (run(SLOW), run(&SLOW.replace("acks=1", "acks=all")));
     let earlier = (&on_arrival(&before), &before);
-    let runs = on_arrival(&after).scene_beside(
+    let runs = on_arrival(&after).render_beside(
         &after,
         earlier,
         ["Before", "After"],
@@ -187,7 +187,7 @@ fn a_phone_keeps_the_most_urgent_note_and_a_sign_for_a_broker_that_is_down() {
     {
         let run = run(fast(id));
         let own =
-            on_arrival(&run).scene(&run, Time(millis * 1_000), (368, 240), &Motion::Paused, true);
+            on_arrival(&run).render(&run, Time(millis * 1_000), (368, 240), &Motion::Paused, true);
         assert!(labels(&own.svg).iter().any(|label| label.0.ends_with(text)), "{id}: {}", own.svg);
     }
 }

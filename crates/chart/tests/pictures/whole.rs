@@ -58,7 +58,7 @@ fn two_thousand_partitions_fold_and_hide_no_trouble() {
         at 1s crash broker 2\nrun 12s");
     let flow = whole(&run);
     for size in [(920, 240), (630, 130), (370, 300)] {
-        let scene = flow.scene(&run, Time(2_000_000), size, &Motion::Paused, false);
+        let scene = flow.render(&run, Time(2_000_000), size, &Motion::Paused, false);
         let rows = scene.targets.iter().filter_map(|own| Some(own.name.split_once(" ×")?.1));
         assert_eq!(
             rows.map(|count| count.replace(',', "").parse::<u32>().unwrap()).sum::<u32>(),

@@ -7,17 +7,29 @@ use highwater_scenario::Names;
 use highwater_sim::ledger::harms::{self, Kind};
 use highwater_sim::ledger::{DELAY, Interval};
 
-pub(super) fn of(before: Side, after: Side) -> Option<Time> {
+/// What differs first.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Difference {
+    Action,
+    /// The leader or the ISR of the partition with this name.
+    Partition(String),
+    Harm(Kind),
+    /// Writes that one run loses begin to wait in the other.
+    Waiting,
+}
+
+pub(super) fn of(before: Side, after: Side) -> Option<(Time, Difference)> {
     let [old, new] = [before, after].map(changes);
     let of_partitions = old.iter().filter_map(|(name, own)| {
         let (_, other) = new.iter().find(|(it, _)| it == name)?;
-        first_difference(own, other, DELAY.0)
+        Some((first_difference(own, other, DELAY.0)?, Difference::Partition(name.clone())))
     });
     let [one, other] = [before, after].map(harms);
     let of_harms = unmatched(&one, &other).chain(unmatched(&other, &one));
-    let of_actions = first_difference(&actions(before), &actions(after), 0);
+    let of_actions = first_difference(&actions(before), &actions(after), 0)
+        .map(|time| (time, Difference::Action));
     let end = before.run.now().min(after.run.now());
-    of_partitions.chain(of_harms).chain(of_actions).min().filter(|time| *time < end)
+    of_partitions.chain(of_harms).chain(of_actions).min().filter(|(time, _)| *time < end)
 }
 
 /// The first time at which two lists differ, in a value or by more than `slack` microseconds.
@@ -66,14 +78,16 @@ fn harms(side: Side) -> Vec<(Kind, Interval)> {
 fn unmatched<'a>(
     own: &'a [(Kind, Interval)],
     other: &'a [(Kind, Interval)],
-) -> impl Iterator<Item = Time> + 'a {
+) -> impl Iterator<Item = (Time, Difference)> + 'a {
     own.iter().filter_map(|(kind, (from, to))| {
         let first = other.partition_point(|(it, when)| (*it, when.0 + DELAY) < (*kind, *from));
         let near =
             other[first..].iter().take_while(|(it, when)| it == kind && when.0 <= *from + DELAY);
-        match near.map(|(_, when)| when.1).min_by_key(|end| end.0.abs_diff(to.0)) {
-            None => Some(*from),
-            Some(end) => (end.0.abs_diff(to.0) > DELAY.0).then(|| end.min(*to)),
-        }
+        let time = match near.map(|(_, when)| when.1).min_by_key(|end| end.0.abs_diff(to.0)) {
+            None => *from,
+            Some(end) if end.0.abs_diff(to.0) > DELAY.0 => end.min(*to),
+            Some(_) => return None,
+        };
+        Some((time, Difference::Harm(*kind)))
     })
 }

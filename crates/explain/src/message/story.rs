@@ -58,6 +58,10 @@ pub struct Step {
     pub is_wait: bool,
     /// The records or microseconds of the first harm that it accounts for.
     pub share: u64,
+    /// Those of its phases in the charts.
+    pub numbers: Vec<usize>,
+    /// When somebody was held up. One step can tell several waits that are alike.
+    pub waits: Vec<Interval>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -131,6 +131,11 @@ impl Probe<'_> {
         self.partition(broker, partition).is_some_and(Partition::is_leader)
     }
 
+    /// The broker that a replica takes for the leader.
+    pub fn leader_known_to(&self, broker: NodeId, partition: PartitionId) -> Option<NodeId> {
+        self.partition(broker, partition)?.leader
+    }
+
     /// `replica.lag.time.max.ms` for a follower in the leader's ISR that lacks records.
     pub fn lag(&self, id: PartitionId, leader: NodeId, follower: NodeId) -> Option<Countdown> {
         let partition = self.partition(leader, id)?;

@@ -39,6 +39,8 @@ impl Done {
 
     pub fn set_causes(&self, causes: Causes) {
         self.analysis().reading().set_causes(Arc::new(causes));
+        self.account.explain(&self.analysis().diagnosis());
+        self.drawn.take();
     }
 
     /// Whether the reason for an event has to wait for the trials.
@@ -70,7 +72,9 @@ impl Done {
             };
             LineRole { line, name: name.to_owned(), label: label.to_owned() }
         };
-        let roles = self.analysis().causes().map(Causes::roles).unwrap_or_default();
+        let (why, sentences) = (self.analysis(), self.sentences(lang));
+        let roles = self.answer(lang).map(|story| StoryWriter::new(&why, &sentences).roles(story));
+        let roles = roles.unwrap_or_default();
         roles.into_iter().map(marked).collect()
     }
 }

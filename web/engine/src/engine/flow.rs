@@ -6,6 +6,7 @@ use highwater_chart::{ClusterPicture, Cover, Severity};
 use highwater_explain::Synopsis;
 use highwater_explain::headline::Tone;
 use highwater_protocol::PartitionId;
+use std::cell::RefCell;
 
 use std::rc::Rc;
 
@@ -21,7 +22,20 @@ pub struct Flowing {
 impl Done {
     /// `None` if there is no such partition. The last one is kept.
     pub fn flowing(&self, shown: Shown, has_controls: bool, lang: Lang) -> Option<Rc<Flowing>> {
-        let (mut kept, of) = (self.flowing.borrow_mut(), (shown, has_controls, lang));
+        self.kept_picture(&self.flowing[0], (shown, has_controls, lang))
+    }
+
+    /// The same for the view "Logs".
+    pub fn logs(&self, partition: PartitionId, lang: Lang) -> Option<Rc<Flowing>> {
+        self.kept_picture(&self.flowing[1], ((partition, false), false, lang))
+    }
+
+    fn kept_picture(
+        &self,
+        kept: &RefCell<Option<Rc<Flowing>>>,
+        of: (Shown, bool, Lang),
+    ) -> Option<Rc<Flowing>> {
+        let (mut kept, (shown, has_controls, lang)) = (kept.borrow_mut(), of);
         if kept.as_ref().is_none_or(|kept| kept.of != of) {
             let flow = ClusterPicture::showing(&self.run, &self.ledger, shown, lang)?;
             *kept = Some(Rc::new(Flowing { of, flow: flow.with_controls(has_controls) }));

@@ -12,9 +12,11 @@ const ROWS: usize = 11;
 const COLUMNS: usize = 50;
 /// Of the further rows of a line, as in the style sheet.
 const INDENT: usize = 2;
-/// A line with one of these is often the point of its example.
-const DECIDING: [&str; 7] =
-    ["acks=", "min.insync", "unclean", "idempotence", "commit", "transactional.id", "latency="];
+/// Whether a word sets what a verdict can give as its reason.
+fn is_deciding(word: &str) -> bool {
+    let key = word.split_once('=').map_or("", |(key, _)| key);
+    key.contains('.') && !["broker.rack", "broker.heartbeat.interval.ms"].contains(&key)
+}
 
 fn is_expectation(line: &str) -> bool {
     line.starts_with("expect ")
@@ -53,7 +55,8 @@ fn notes(script: &Script, is_note: &dyn Fn(&str) -> bool, lang: Lang) -> Fold {
     fold(&[comments, expectations], parts, lang)
 }
 
-/// As many of the lines before the faults as have to give way, the least telling ones first.
+/// As many of the lines before the faults as have to give way, the least telling ones first. A line
+/// stays if a fault names something in it, or if a verdict may: a topic, a client or a setting.
 fn setup(script: &Script, example: &Preset, lang: Lang) -> Fold {
     let (example, summary) = (example.script(), example.summary.get(lang));
     let is_spoken_of = |word: &str| {
@@ -62,6 +65,11 @@ fn setup(script: &Script, example: &Preset, lang: Lang) -> Fold {
         key.is_some_and(|(key, _)| prose.any(|line| line.contains(key)))
     };
     let (x, read) = (i18n::texts(lang), parse(example).0);
+    let faults = example.lines().filter(|line| line.starts_with("at "));
+    let is_in_fault = |word: &str| {
+        let rack = word.strip_prefix("broker.rack=");
+        rack.is_some() && faults.clone().any(|line| line.contains(" rack"))
+    };
     let compares = !eras::releases(&read).is_empty();
     let (mut height, mut lines) = (0, Vec::new());
     for (line, statement) in read.statements() {
@@ -70,10 +78,10 @@ fn setup(script: &Script, example: &Preset, lang: Lang) -> Fold {
             Statement::Expect(_) | Statement::Highwater(_) => continue,
             Statement::At { .. } | Statement::Run(_) | Statement::Ask(_) => None,
             Statement::Kafka(_) if compares => None,
-            _ if text.split(' ').any(is_spoken_of) => Some(3),
-            _ if DECIDING.iter().any(|word| text.contains(word)) => Some(2_usize),
-            Statement::Topic(_) | Statement::Producer(_) | Statement::Consumer(_) => Some(1),
-            Statement::Feature(_) => Some(2),
+            Statement::Topic(_) | Statement::Producer(_) | Statement::Consumer(_) => None,
+            _ if text.split(' ').any(|word| is_in_fault(word) || is_deciding(word)) => None,
+            _ if text.split(' ').any(is_spoken_of) => Some(2_usize),
+            Statement::Feature(_) | Statement::Link { .. } => Some(1),
             _ => Some(0),
         };
         height += rows(text);
@@ -91,11 +99,10 @@ fn setup(script: &Script, example: &Preset, lang: Lang) -> Fold {
         }
     }
     let schedule = script.plan().map(|plan| &plan.schedule);
-    let clients = schedule.map(|it| it.producers.len() + it.consumers.len());
+
     let words = [
         (!compares).then(|| format!("Kafka {}", eras::release(script.lines_read()))),
         schedule.map(|it| x.fold_brokers(&it.brokers.len().to_string())),
-        clients.filter(|count| *count > 0).map(|count| x.fold_clients(&count.to_string())),
     ];
     fold(&words, parts, lang)
 }

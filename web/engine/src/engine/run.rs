@@ -13,17 +13,17 @@ use highwater_explain::counterfactual::Figures;
 use highwater_explain::headline::{Late, Totals};
 use highwater_explain::message::{self, Sentences};
 use highwater_explain::{Assessment, Rolling};
-use highwater_protocol::{FactId, LeaderEpoch, Offset, PartitionId, Time};
+use highwater_protocol::{FactId, PartitionId, Time};
 use highwater_report::metrics::{Timeline, moved};
 use highwater_report::{ExpectReport, GuaranteeReport, expect};
 use highwater_scenario::Plan;
 use highwater_scenario::wall::WallClock;
-use highwater_sim::ledger::LogPosition;
+
 use highwater_sim::pause::{Task, pause};
 use highwater_sim::run::checkpoints::Checkpoints;
-use highwater_sim::{Fact, History, Ledger, Limit, Outcome, Progress, Recording, Run};
+use highwater_sim::{ActionKind, Fact, History, Ledger, Limit, Outcome, Progress, Recording, Run};
 use std::cell::{Cell, OnceCell, RefCell};
-use std::ops::Range;
+
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -157,10 +157,9 @@ async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>
     }
     let reader = (end < plan.schedule.end).then_some(CutShort::Reader);
     let totals = Totals::of(&outcome);
-    let records = ledger.producers.iter().flat_map(|producer| &producer.runs);
-    let lost =
-        records.filter_map(|it| Some((it.place.filter(|_| it.is_lost())?, it.count))).collect();
+
     Done {
+        failures: failures(&run, &assessment),
         roster: Rc::new(Roster::new(&run)),
         assessment,
         totals,
@@ -175,13 +174,12 @@ async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>
         plan,
         run,
         reasons,
-        lost,
         ledger,
         account,
         charts: RefCell::new(charts),
         drawn: RefCell::default(),
         mail: RefCell::default(),
-        flowing: RefCell::default(),
+        flowing: Default::default(),
         checked: OnceCell::new(),
         metrics: OnceCell::new(),
         figures: OnceCell::new(),
@@ -204,8 +202,7 @@ pub struct Done {
     pub(super) reasons: Reasons,
     /// The fate of each record.
     pub ledger: Ledger,
-    /// The positions of lost records in the logs, and how many were lost at each.
-    lost: Vec<(LogPosition, u64)>,
+
     /// What the charts show of the ledger.
     pub account: Account,
     /// Speeds up drawing the charts.
@@ -214,7 +211,8 @@ pub struct Done {
     pub(super) drawn: RefCell<Option<(Charted, Rc<Overlaid>)>>,
     /// The last drawing of the messages.
     pub(super) mail: RefCell<Option<(Wanted, Rc<Drawn>)>>,
-    pub(super) flowing: RefCell<Option<Rc<Flowing>>>,
+    /// The last picture of the cluster, and that of its logs alone.
+    pub(super) flowing: [RefCell<Option<Rc<Flowing>>>; 2],
     pub(super) checked: OnceCell<Vec<GuaranteeReport>>,
     metrics: OnceCell<Vec<Timeline>>,
     pub(super) figures: OnceCell<Figures>,
@@ -228,6 +226,8 @@ pub struct Done {
     /// The partition to show first.
     pub written: PartitionId,
     pub late: Option<Late>,
+    /// What to zoom to, in a long run.
+    pub failures: Option<(Time, Time)>,
     /// Why the run did not come to its planned end, if so.
     pub cut_short: Option<CutShort>,
 }
@@ -236,18 +236,6 @@ impl Done {
     /// Whether it takes a moment only to run it again, to look for advice.
     pub fn is_short(&self) -> bool {
         self.run.events() <= UNASKED_EVENTS_MAX
-    }
-
-    /// From the first to the last offset of a leader epoch whose record is lost in this run.
-    pub fn lost_offsets(&self, partition: PartitionId, epoch: LeaderEpoch) -> Range<Offset> {
-        let mut offsets = Range { start: Offset::MAX, end: 0 };
-        for (place, count) in &self.lost {
-            if (place.partition, place.leader_epoch) == (partition, epoch) {
-                offsets.start = offsets.start.min(place.offset);
-                offsets.end = offsets.end.max(place.offset + *count as Offset);
-            }
-        }
-        offsets
     }
 
     /// What rolling restarts did to writes, a line each.
@@ -336,4 +324,22 @@ fn interesting(history: &History, end: Time) -> Time {
     });
     let action = || history.actions.iter().map(|action| action.0).find(|time| *time > Time::ZERO);
     leader.or_else(|| first(&|_| true)).or_else(action).unwrap_or(Time(end.0 / 5))
+}
+
+/// From the first fault until its consequences are over, if that is a small part of a long run.
+fn failures(run: &Run, assessment: &Assessment) -> Option<(Time, Time)> {
+    const LONG: Time = Time(60_000_000);
+    let (history, actions) = (run.history(), &run.schedule().actions);
+    let faults = history
+        .actions
+        .iter()
+        .filter(|it| actions[it.1 as usize].action.kind() != ActionKind::Workload);
+    let from = faults.clone().next()?.0;
+    let changes = history.partitions.iter().filter_map(|own| Some(own.changes.last()?.0));
+    let waits = assessment.harms().iter().filter(|harm| harm.kind.is_time());
+    let ends = waits.flat_map(|harm| &harm.parts).map(|part| part.when.1.min(run.now()));
+    let to = faults.map(|it| it.0).chain(changes).chain(ends).max()?;
+    let room = (to.since(from).0 / 8).max(2_000_000);
+    let window = (Time(from.0.saturating_sub(room)), Time(to.0 + room).min(run.now()));
+    (run.now() > LONG && 4 * to.since(from).0 <= run.now().0).then_some(window)
 }

@@ -1,9 +1,11 @@
 //! Settings as controls: what holds, and the change of the text that gives another value.
 
 mod groups;
+mod named;
 mod rows;
 
 pub use groups::{Listed, settings};
+pub use named::{controls_of, settings_in};
 
 use super::script::{Edit, Script, edit_between};
 use super::values::Value;

@@ -1,7 +1,8 @@
 //! The charts, the values at the pointer, and the same data as a table.
 
 use super::Snapshot;
-use crate::engine::Overlaid;
+use crate::engine::{Done, Overlaid};
+use crate::i18n::Lang;
 use crate::text::figures::{count, instant, list};
 use crate::text::state_name;
 use crate::view::{
@@ -38,6 +39,7 @@ impl Snapshot<'_> {
         View::Charts(Drawing {
             zooms: zooms.collect(),
             fault_names: names.collect(),
+            terms: overlay.terms.iter().map(|(term, rect)| (*term, bounds(*rect))).collect(),
             ..Drawing::of(picture, name(self.partition), name)
         })
     }
@@ -45,12 +47,17 @@ impl Snapshot<'_> {
     /// The values at the pointer.
     pub fn readout(&self, size: Size, pointed: ChartPoint) -> View {
         let x = self.x;
-        let (picture, _) = &*self.drawn(size);
+        let (picture, overlay) = &*self.drawn(size);
         let (time, across) = match pointed {
             ChartPoint::Under(x, _) => (picture.axis.time_at(x), x),
             ChartPoint::Shown(_) => (self.time, picture.axis.x_of(self.time)),
         };
-        let read = readout(self.done.run.history(), self.partition, time);
+        let is_earlier =
+            |y| overlay.earlier.iter().any(|rect| (rect.y..rect.bottom()).contains(&y));
+        let earlier = self.beside.filter(|_| pointed.y().is_some_and(is_earlier));
+        let done = earlier.map_or(self.done, |beside| &beside.earlier);
+        let partition = done.roster.find_partition(self.done.roster.partition(self.partition));
+        let read = partition.and_then(|id| readout(done.run.history(), id, time.min(done.end())));
         let Some(read) = read else { return View::Nothing };
         let note = pointed.y().and_then(|y| picture.note_at(across, y)).map(str::to_owned);
         let broker = |id: &dyn ToString| x.broker(&id.to_string());
@@ -71,10 +78,20 @@ impl Snapshot<'_> {
         highwater_protocol::order::sort_by_key(&mut groups, |own| {
             rows.iter().position(|row| row.0 == own.group.0).unwrap_or(rows.len())
         });
-        let groups = groups.iter().take(GROUPS_MAX).map(|group| self.group_words(group));
+        let groups =
+            groups.iter().take(GROUPS_MAX).map(|group| group_words(done, group, self.lang));
+        let (when, diff) = (
+            done.wall_time(time).unwrap_or_else(|| instant(time)),
+            highwater_words::diff(self.lang),
+        );
         View::Readout(Readout {
             time,
-            when: self.done.wall_time(time).unwrap_or_else(|| instant(time)),
+            when: match self.beside {
+                Some(_) => {
+                    words.says(if earlier.is_some() { diff.before } else { diff.after }, &when)
+                }
+                None => when,
+            },
             note,
             leader: read.leader.map_or_else(|| x.no_leader.to_owned(), |leader| broker(&leader)),
             isr: list(&read.isr),
@@ -91,12 +108,6 @@ impl Snapshot<'_> {
         }
         let values = self.drawn(size).1.values(&self.done.run, self.time);
         View::Values(values.into_iter().map(|(rect, words)| (bounds(rect), words)).collect())
-    }
-
-    fn group_words(&self, group: &GroupReadout) -> (String, Vec<String>) {
-        let (name, lines) =
-            group.words(self.done.run.history(), self.done.run.schedule(), self.lang);
-        (name, lines.into())
     }
 
     /// A row for each instant at which something happened, with the state after it.
@@ -145,7 +156,7 @@ impl Snapshot<'_> {
             Some(x.state_said_of(&broker, state_name(band, self.lang)))
         });
         let groups = read.groups.iter().take(GROUPS_MAX).map(|group| {
-            let (name, lines) = self.group_words(group);
+            let (name, lines) = group_words(self.done, group, self.lang);
             x.state_said_of(&name, &lines[0])
         });
         let all = [partition].into_iter().chain(troubled).chain(groups);
@@ -155,4 +166,9 @@ impl Snapshot<'_> {
 
 fn offset(offset: Option<Offset>) -> String {
     offset.map_or_else(|| "–".to_owned(), count)
+}
+
+fn group_words(done: &Done, group: &GroupReadout, lang: Lang) -> (String, Vec<String>) {
+    let (name, lines) = group.words(done.run.history(), done.run.schedule(), lang);
+    (name, lines.into())
 }

@@ -61,15 +61,16 @@ impl Snapshot<'_> {
             Some((beside, own)) => {
                 let [before, after] = &beside.contrast.headings(self.lang);
                 let earlier = (&own.flow, &beside.earlier.run);
-                flow.scene_beside(run, earlier, [before, after], time, size, motion, is_still)
+                flow.render_beside(run, earlier, [before, after], time, size, motion, is_still)
             }
-            None => flow.scene(run, time, size, motion, is_still),
+            None => flow.render(run, time, size, motion, is_still),
         };
         let targets = scene.targets.into_iter().map(target).collect();
         View::Flow(Cluster {
             svg: scene.svg.into(),
             targets,
             cells: scene.cells,
+            terms: scene.terms.into_iter().map(|(term, rect)| (term, bounds(rect))).collect(),
             height: scene.height,
         })
     }

@@ -8,6 +8,7 @@ mod life;
 mod links;
 mod replicas;
 mod rows;
+mod setting;
 
 use super::Snapshot;
 use crate::msg::{Msg, Node, Owner, WindowChange};
@@ -55,6 +56,7 @@ impl Snapshot<'_> {
         let rows = match of {
             MenuOf::Add(_) => Some(menus.add()),
             MenuOf::Node(node) => menus.node(*node),
+            MenuOf::Setting(key) => menus.setting(key),
             MenuOf::Fault(line) => menus.fault(*line),
             MenuOf::Bundle(lines) => Some(menus.bundle(lines)),
             MenuOf::Lost(from, to) => Some(menus.lost(Some((*from, *to)))),

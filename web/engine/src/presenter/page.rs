@@ -50,6 +50,7 @@ impl State {
             has_harms: self.has_harms(),
             has_reasons: done.has_reasons(),
             zoomed: self.zoomed().is_some(),
+            failures: done.failures,
             story: self.story,
             fate: self.records.fate,
             filter: self.filter,

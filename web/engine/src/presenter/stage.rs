@@ -1,90 +1,71 @@
-//! The cluster at the instant shown.
+//! The view "Logs" at the instant shown.
 
 use super::Snapshot;
 use crate::msg::Msg;
-use crate::stage::{self, Part, Scale, Status, lanes, leaders_log};
-use crate::text::{count, duration, instant};
-use crate::view::{Entry, Icon, Label, Lane, Log, Segment, Stage, View, Zoom};
+use crate::stage::{Status, log_of, statuses};
+use crate::text::{count, duration};
+use crate::view::{Entry, Icon, Lane, Log, Stage, View, Zoom};
+use highwater_chart::Motion;
 use highwater_protocol::broker::{Pace, ReplicaView};
-use highwater_protocol::{Micros, NodeId, Offset, PartitionId, Time};
+use highwater_protocol::{Micros, NodeId, order};
+use highwater_sim::view::BrokerView;
 use highwater_sim::{Process, Role};
 
+/// Of a log's leader epochs, only so many of the latest are listed.
+const EPOCHS_MAX: usize = 4;
+
 impl Snapshot<'_> {
-    /// The role of each broker for the partition; `menu` is the broker whose menu is open.
-    pub fn stage(&self, zoom: Zoom, menu: Option<NodeId>) -> View {
-        let (x, view, partition) = (self.x, self.view, self.partition);
-        let recorded = self.done.run.history().partition(partition);
-        let committed = recorded.and_then(|p| p.high_watermark.at(view.time)).unwrap_or(0);
-        // After an unclean election, the leader takes a moment to lower the high watermark.
-        let end = leaders_log(view, partition).map_or(committed, |log| log.log_end_offset);
-        let committed = committed.min(end);
+    /// `menu` is the broker whose menu is open.
+    pub fn stage(&self, (width, motion): (u32, &Motion), zoom: Zoom, menu: Option<NodeId>) -> View {
+        let (view, run, partition) = (self.view, &self.done.run, self.partition);
+        let committed =
+            run.history().partition(partition).and_then(|it| it.high_watermark.at(view.time));
         let registration = view.metadata.partition(partition);
         let isr = registration.map_or(&[][..], |r| &r.isr).iter().map(NodeId::to_string);
-        let lanes = lanes(view, self.done, partition, committed);
-        let scale = match zoom {
-            // From the start to the end of the longest log in the whole run.
-            Zoom::Whole => {
-                let replicas = recorded.into_iter().flat_map(|recorded| &recorded.replicas);
-                Scale::whole(replicas.map(|r| r.log_end_offset.highest()).max().unwrap_or(0))
-            }
-            Zoom::Tail => {
-                let replicas = lanes.iter().filter(|lane| lane.status != Status::NoReplica);
-                let ends = replicas.clone().filter_map(|lane| Some(lane.log?.log_end_offset));
-                let departures = replicas.flat_map(|lane| lane.differing().map(|s| s.from));
-                Scale::tail(&ends.chain(departures).chain([committed]).collect::<Vec<_>>())
-            }
-        };
-        let label = |offset: Offset, words: String| Label {
-            at: scale.percent(offset),
-            early: scale.per_mille(offset) < 450,
-            words,
-        };
-        let reader = |(index, positions): (usize, &Vec<(PartitionId, Offset)>)| {
-            let (_, offset) = *positions.iter().find(|(id, _)| *id == partition)?;
-            let name = self.done.names(self.lang).consumer(index as u16);
-            Some((index, offset, label(offset, format!("{name} {}", count(offset)))))
-        };
-        let lane = |lane: &stage::Lane<'_>| {
-            self.lane(lane, scale, committed, menu == Some(lane.broker.broker))
-        };
-        // Brokers without a replica are listed together below.
-        let (others, lanes): (Vec<_>, Vec<_>) = lanes.iter().partition(|lane| lane.is_bare());
+        let brokers = view.brokers.iter().zip(statuses(view, run.history(), partition));
+        let mut lanes = Vec::from_iter(
+            brokers.map(|(own, status)| self.lane(own, status, menu == Some(own.broker))),
+        );
+        order::sort_by_key(&mut lanes, |lane| lane.log.is_none());
+        let logs = self.done.logs(partition, self.lang).filter(|_| width > 0);
+        let logs =
+            logs.map(|it| it.flow.render_logs(run, (view.time, motion), width, zoom == Zoom::Tail));
         View::Stage(Stage {
             time: view.time,
             partition: self.done.roster.partition(partition).to_owned(),
             leader: registration.and_then(|r| r.leader).map_or(-1, |id| i32::from(id.0)),
             leader_epoch: registration.map_or(-1, |r| r.leader_epoch),
             isr: isr.collect::<Vec<_>>().join(","),
-            high_watermark: committed,
-            committed: label(committed, format!("{} {}", x.high_watermark, count(committed))),
+            high_watermark: committed.unwrap_or(0),
+            svg: logs.map(|it| it.svg).unwrap_or_default().into(),
             zoom,
-            lanes: lanes.into_iter().map(lane).collect(),
-            others: others.into_iter().map(lane).collect(),
-            readers: view.consumers.iter().enumerate().filter_map(reader).collect(),
-            ticks: scale.ticks(7).into_iter().map(|at| label(at, count(at))).collect(),
+            lanes,
         })
     }
 
-    fn lane(&self, lane: &stage::Lane<'_>, scale: Scale, committed: Offset, open: bool) -> Lane {
-        let (process, broker) = (lane.broker.process, lane.broker.broker);
-        // Without a replica, only the process is described.
-        let sign = match (lane.is_bare(), process) {
-            (true, Process::Down) => Status::Down(Role::OutOfSync).sign(),
-            (true, Process::Paused) => Status::Paused(Role::OutOfSync).sign(),
-            _ => lane.status.sign(),
+    fn lane(&self, own: &BrokerView, status: Status, is_menu_open: bool) -> Lane {
+        let (process, broker) = (own.process, own.broker);
+        // Without a replica, the sign is that of the process.
+        let sign = match (status, process) {
+            (Status::NoReplica, Process::Down) => Status::Down(Role::OutOfSync).sign(),
+            (Status::NoReplica, Process::Paused) => Status::Paused(Role::OutOfSync).sign(),
+            _ => status.sign(),
+        };
+        let log = |log: &ReplicaView| Log {
+            end: log.log_end_offset,
+            high_watermark: log.high_watermark,
+            epochs: epochs(log),
         };
         Lane {
             broker,
-            status: lane.status.name().to_owned(),
-            words: lane.status.words(self.lang),
+            status: status.name().to_owned(),
+            words: status.words(self.lang),
             sign: sign.to_owned(),
             process: format!("{process:?}"),
-            remark: lane.log.map_or_else(String::new, |log| self.remark(lane, log, committed)),
             quick: self.quick(process, broker),
-            is_menu_open: open,
-            slow: self.slowness(lane.broker.pace),
-            high_watermark: lane.log.map_or(0, |log| log.high_watermark),
-            log: lane.log.map(|log| self.log(lane, log, scale, committed)),
+            is_menu_open,
+            slow: self.slowness(own.pace),
+            log: log_of(own, self.partition).map(log),
         }
     }
 
@@ -108,81 +89,18 @@ impl Snapshot<'_> {
             Pace { write, .. } => self.x.slow_writes(&duration(write)),
         }
     }
+}
 
-    /// The most important remark on a replica; can be empty.
-    fn remark(&self, lane: &stage::Lane<'_>, log: &ReplicaView, committed: Offset) -> String {
-        let (x, end) = (self.x, log.log_end_offset);
-        let differs: Offset = lane.differing().map(|segment| segment.to - segment.from).sum();
-        if differs > 0 {
-            return x.will_be_cut(&count(differs));
-        }
-        if lane.broker.pace != Pace::default() {
-            return self.slowness(lane.broker.pace);
-        }
-        let leader = leaders_log(self.view, self.partition).map(|leader| leader.log_end_offset);
-        match (lane.status, leader) {
-            (Status::NoReplica, _) => String::new(),
-            (Status::Leader, _) if end > committed => x.not_replicated(&count(end - committed)),
-            (_, Some(leader)) if leader > end => {
-                let behind = count(leader - end);
-                match self.coming_to(lane.broker.broker).unwrap_or(end) - end {
-                    ..=0 => x.behind(&behind),
-                    coming => x.behind_and_coming(&behind, &count(coming)),
-                }
-            }
-            _ if lane.since.0 > 0 => x.since(&instant(lane.since)),
-            _ => String::new(),
-        }
+/// Empty before Kafka 0.11, which doesn't know the epochs of its records.
+fn epochs(log: &ReplicaView) -> String {
+    let ends = log.epochs.iter().skip(1).map(|(_, start)| *start).chain([log.log_end_offset]);
+    let filled = log.epochs.iter().zip(ends).filter(|((_, start), end)| start < end);
+    let mut all = Vec::from_iter(filled.map(|((epoch, start), end)| match end - start {
+        1 => format!("{epoch}: {}", count(*start)),
+        _ => format!("{epoch}: {}–{}", count(*start), count(end - 1)),
+    }));
+    if all.len() > EPOCHS_MAX {
+        all.splice(..all.len() - EPOCHS_MAX, ["…".to_owned()]);
     }
-
-    /// Where the records end that are on their way to a broker.
-    fn coming_to(&self, broker: NodeId) -> Option<Offset> {
-        let messages = self.view.messages.iter();
-        let arriving = messages.filter(|it| it.to == broker && it.arrives != Time::NEVER);
-        let records = arriving.flat_map(|message| &message.records);
-        records.filter(|(partition, _)| *partition == self.partition).map(|(_, end)| *end).max()
-    }
-
-    fn log(
-        &self,
-        lane: &stage::Lane<'_>,
-        log: &ReplicaView,
-        scale: Scale,
-        committed: Offset,
-    ) -> Log {
-        let (x, end, own) = (self.x, log.log_end_offset, log.high_watermark);
-        let broker = x.broker(&lane.broker.broker.to_string());
-        let is_own = lane.status != Status::Leader && own >= scale.from;
-        // Before the first election, "e0" tells nothing apart and puzzles newcomers.
-        let registration = self.view.metadata.partition(self.partition);
-        let has_epochs = registration.is_some_and(|partition| partition.leader_epoch > 0);
-        let mut before = None;
-        let shown = lane.segments.iter().filter(|segment| segment.to > scale.from);
-        let segment = |segment: &stage::Segment| {
-            let epoch = x.epoch(&segment.epoch.to_string());
-            let (part, words) = match segment.part {
-                Part::Committed => ("committed", x.legend_committed),
-                Part::Above => ("above", x.legend_uncommitted),
-                Part::Lost => ("lost", x.legend_lost),
-                Part::Differs => ("differs", x.legend_cut),
-            };
-            let (first, last) = (count(segment.from), count(segment.to - 1));
-            let short = has_epochs.then(|| format!("e{}", segment.epoch));
-            Segment {
-                part: part.to_owned(),
-                next: before.replace(segment.epoch).is_some_and(|epoch| epoch != segment.epoch),
-                at: (scale.percent(segment.from), scale.width(segment.from, segment.to)),
-                title: x.segment(&first, &last, &epoch, words),
-                epoch: [epoch, short.unwrap_or_default()],
-            }
-        };
-        Log {
-            label: x.log_of(&broker, &count(end), &count(own)),
-            end,
-            end_at: scale.percent(end),
-            committed_at: scale.percent(committed),
-            own_committed_at: is_own.then(|| scale.percent(own)),
-            segments: shown.map(segment).collect(),
-        }
-    }
+    all.join("; ")
 }

@@ -1,5 +1,6 @@
 //! The story of a run as a list of steps.
 
+use crate::engine::settings_in;
 use highwater_explain::message::story::{Step, Story};
 use highwater_protocol::Time;
 
@@ -11,8 +12,10 @@ use crate::view::{Narration, Next, Steps, StoryStep, View};
 /// For each step, whether it goes on at a time, or else is the last that has happened.
 pub(super) fn current(story: &Story, time: Time) -> impl Iterator<Item = bool> {
     let latest = story.steps.iter().map(|step| step.when.0).filter(|start| *start <= time).max();
-    story.steps.iter().map(move |Step { when: (from, to), .. }| {
-        (*from..*to).contains(&time) || from == to && Some(*from) == latest
+    story.steps.iter().map(move |Step { when: (from, to), waits, .. }| {
+        // Between the waits that one step tells, nobody waited.
+        let is_between = waits.windows(2).any(|pair| (pair[0].1..pair[1].0).contains(&time));
+        (*from..*to).contains(&time) && !is_between || from == to && Some(*from) == latest
     })
 }
 
@@ -20,17 +23,24 @@ impl Snapshot<'_> {
     pub(super) fn steps(&self, story: &Story) -> Steps {
         let step = |(step, is_now): (&Step, bool)| StoryStep {
             // At a wait's first instant, the picture has nothing to show yet.
-            time: if step.is_wait {
-                Time(step.when.0.0.midpoint(step.when.1.0))
-            } else {
-                step.when.0
+            time: match step.waits.iter().max_by_key(|(from, to)| to.since(*from)) {
+                Some((from, to)) if step.is_wait => Time(from.0.midpoint(to.0)),
+                _ => step.when.0,
             },
+            numbers: step.numbers.clone(),
             label: step.time(),
             text: step.text.clone(),
             is_now,
         };
         let steps = story.steps.iter().zip(current(story, self.time)).map(step).collect();
-        Steps { steps, notes: story.ending(self.lang) }
+        let notes = story.ending(self.lang);
+        let texts = story.steps.iter().map(|step| &step.text).chain(&notes);
+        Steps { settings: self.settings_in(texts.map(String::as_str)), steps, notes }
+    }
+
+    /// Those that the reader may change.
+    pub(super) fn settings_in<'a>(&self, texts: impl Iterator<Item = &'a str>) -> Vec<String> {
+        self.editable.map_or_else(Vec::new, |script| settings_in(script, texts))
     }
 }
 

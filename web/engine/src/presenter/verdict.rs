@@ -34,6 +34,7 @@ pub(super) struct Offered {
     /// A lesson shows the expectations itself.
     in_lesson: bool,
     has_story: bool,
+    is_opening: bool,
 }
 
 impl Snapshot<'_> {
@@ -51,7 +52,7 @@ impl Snapshot<'_> {
 
     /// What happened to the records, and what to do next.
     pub fn verdict(&self, offered: Offered) -> View {
-        let Offered { lines, no_effect, next, edited, in_lesson, has_story } = offered;
+        let Offered { lines, no_effect, next, edited, in_lesson, has_story, is_opening } = offered;
         let (x, done, totals) = (self.x, self.done, &self.done.totals);
         let lost = |(i, own): (usize, &ProducerOutcome)| {
             let name = done.names(self.lang).producer(i as u16);
@@ -88,6 +89,7 @@ impl Snapshot<'_> {
         View::Verdict(Box::new(VerdictView {
             tone: done.assessment.tone().word().into(),
             sentence: lines.first,
+            settings: (!is_opening).then(|| self.settings_in(lines.second.as_deref().into_iter())),
             second: lines.second,
             no_effect,
             next,
@@ -189,6 +191,7 @@ impl State {
             edited: self.edited && self.preset.is_some(),
             in_lesson: self.lessons.place.is_some(),
             has_story: !self.embed,
+            is_opening: self.is_opening(),
         }
     }
 

@@ -4,7 +4,8 @@ use super::aftermath::Wanted;
 use super::{State, Work};
 use crate::AttrValue;
 use crate::engine::{self, Script};
-use crate::msg::{DragHandle, Effect, FaultChange, FlowShown, Node, Overlay};
+use crate::msg::{DragHandle, Effect, FaultChange, Node, Overlay};
+use highwater_chart::Promise;
 use highwater_protocol::{NodeId, Time};
 use highwater_scenario::edit;
 
@@ -53,26 +54,33 @@ impl State {
             Some(Overlay::AddFault(Some(time))) => time,
             _ => self.round_time(),
         };
-        let line = self.add_action_to(self.text.to_string(), time, action);
+        let promise = until_out.map_or(Promise::Consequence, Promise::LeavesIsr);
+        let line = self.add_action_to(self.text.to_string(), time, action, promise);
         if let Some(broker) = line.and(until_out) {
             self.follow_up(line, Some(Wanted::UntilOut(self.partition, broker)));
         }
     }
 
     pub(super) fn add_action(&mut self, time: Time, action: &str) {
-        self.add_action_to(self.text.to_string(), time, action);
+        self.add_action_to(self.text.to_string(), time, action, Promise::Consequence);
     }
 
     /// Makes `text` with the action the script, and plays on unless the reader goes step by step.
     /// Returns the action's line.
-    pub(super) fn add_action_to(&mut self, text: String, time: Time, action: &str) -> Option<u32> {
+    pub(super) fn add_action_to(
+        &mut self,
+        text: String,
+        time: Time,
+        action: &str,
+        promise: Promise,
+    ) -> Option<u32> {
         // A step lies between two milliseconds, and rounding would put the action before it.
         let is_step = self.step_shown().is_some() && time == self.time;
         let at = if is_step { time } else { Time(time.0 / 1_000 * 1_000) };
         let line = self.write_action(text, at, action)?;
         self.follow_up(Some(line), Some(Wanted::Consequences));
-        if self.flow == FlowShown::Moving && !is_step {
-            self.watch(Some(time), Time::NEVER);
+        if !is_step {
+            self.watch_for(promise, time);
         }
         Some(line)
     }

@@ -123,6 +123,9 @@ impl State {
 
     /// The instant that playing reaches in this time.
     fn after(&self, done: &Done, passed: Micros) -> Time {
+        if let Some((rate, until)) = self.hurry() {
+            return Time(self.time.0 + passed.0 * rate / Micros::from_secs(1).0).min(until);
+        }
         match self.flowing().filter(|_| self.speed == SLOW_AT_FAULTS) {
             Some(own) => Player::default().advance(
                 (&own.flow, &done.run),
@@ -142,7 +145,7 @@ impl State {
             Some(own) if self.speed == SLOW_AT_FAULTS => {
                 Motion::Playing(Player::default().pace(&own.flow, self.time, self.rate()))
             }
-            Some(_) => Motion::Playing(Pace::steady(self.rate())),
+            Some(_) => Motion::Playing(Pace::steady(self.hurry().map_or(self.rate(), |it| it.0))),
         }
     }
 
@@ -153,7 +156,8 @@ impl State {
             return;
         }
         let (Some(last), Some(done)) = (self.playing, self.done.clone()) else { return };
-        let end = self.horizon().min(self.watching.until.unwrap_or(Time::NEVER));
+        let rest = self.promised().map(|(_, kept)| kept).filter(|kept| *kept >= self.time);
+        let end = self.horizon().min(rest.or(self.watching.until).unwrap_or(Time::NEVER));
         // A page that was hidden has had no frames for long: it does not jump ahead.
         let passed = last.map_or(0.0, |last| (now - last).clamp(0.0, 100.0));
         let (passed, is_first) = (Micros((passed * 1_000.0) as u64), last.is_none());

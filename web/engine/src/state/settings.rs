@@ -58,7 +58,9 @@ impl State {
 
     /// The same for any setting of a part of the cluster.
     pub(super) fn put(&mut self, owner: &Owner, key: &str, value: &str) {
-        self.overlay.take_if(|it| matches!(it, Overlay::Node(_) | Overlay::AddFault(_)));
+        self.overlay.take_if(|it| {
+            matches!(it, Overlay::Node(_) | Overlay::AddFault(_) | Overlay::Setting(..))
+        });
         self.read_now();
         self.write_or_say(engine::edited(&self.script, self.lang, |it| it.put(owner, key, value)));
     }

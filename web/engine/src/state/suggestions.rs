@@ -4,6 +4,7 @@ use super::State;
 use crate::engine::{self, Script};
 use crate::msg::Msg;
 use crate::view::{Entry, Icon};
+use highwater_chart::Promise;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{NodeId, Time};
 use highwater_scenario::ast::{Ids, NodeRef};
@@ -55,7 +56,7 @@ impl State {
             text = edit::set_on_producer(&text, &own.name, "acks", "all");
         }
         let stop = format!("stop {}", NodeRef::Brokers(Ids::of(followers(shown).map(|id| id.0))));
-        self.add_action_to(text, self.time, &stop);
+        self.add_action_to(text, self.time, &stop, Promise::Refusal);
         Some(())
     }
 
@@ -68,7 +69,7 @@ impl State {
         let name = &script.plan()?.schedule.consumers.last()?.name;
         let text = edit::set_on_consumer(script.text(), name, "auto.offset.reset", "earliest");
         let crash = format!("crash consumer {name} for 1s");
-        self.add_action_to(text, self.time.max(AT_WORK), &crash);
+        self.add_action_to(text, self.time.max(AT_WORK), &crash, Promise::Consequence);
         Some(())
     }
 }

@@ -548,7 +548,7 @@ fn shown(page: &Page) -> Shown {
     let views = [
         ("page", Query::Page, ""),
         ("verdict", Query::Verdict, "sentence next edited observed"),
-        ("stage", Query::Stage, "leader isr"),
+        ("stage", Query::Stage(0), "leader isr"),
         ("lesson", Query::Lesson, "step title bets goals asks_about_other finished next"),
         ("why", state.asked().map_or(Query::Nothing, |_| Query::Why), "subject gist"),
     ];

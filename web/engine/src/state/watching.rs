@@ -2,7 +2,8 @@
 //! It begins once the cluster is in sight, and never for a reader who prefers less motion.
 
 use super::State;
-use crate::msg::{Control, FlowShown};
+use crate::msg::{Control, FlowShown, SPEED_ONE, SPEEDS};
+use highwater_chart::Promise;
 use highwater_protocol::{Micros, Time};
 use highwater_sim::ActionKind;
 
@@ -21,6 +22,8 @@ pub(super) struct Watching {
     is_asked: bool,
     /// Where to pause, while it plays without having been asked to.
     pub until: Option<Time>,
+    /// What the reader's last action is to show, and when that happened.
+    promise: Option<(Promise, Time)>,
 }
 
 impl State {
@@ -44,7 +47,34 @@ impl State {
     pub(super) fn watch(&mut self, from: Option<Time>, until: Time) {
         let early = Time(self.first_fault().map_or(0, |fault| fault.0.saturating_sub(LEAD.0)));
         self.watching.wanted = Some((from.unwrap_or(early), until));
+        self.watching.promise = None;
         self.play_if_wanted();
+    }
+
+    /// Plays from a reader's action until what it promises. Without motion, only an action that
+    /// names its promise goes there.
+    pub(super) fn watch_for(&mut self, promise: Promise, from: Time) {
+        match self.flow {
+            FlowShown::Moving => self.watch(Some(from), Time::NEVER),
+            FlowShown::Still if promise != Promise::Consequence => {}
+            _ => return,
+        }
+        self.watching.promise = Some((promise, from));
+    }
+
+    /// From the reader's last action to the instant that keeps its promise.
+    pub(super) fn promised(&self) -> Option<(Time, Time)> {
+        let (promise, from) = self.watching.promise?;
+        let done = self.done.as_ref().filter(|done| *done.text == *self.text)?;
+        Some((from, self.flowing()?.flow.kept_at(&done.run, promise, from)?))
+    }
+
+    /// The rate at which to pass a wait on the way there, and until when. A reader who has chosen
+    /// to look closely keeps that speed.
+    pub(super) fn hurry(&self) -> Option<(u64, Time)> {
+        let is_usual = (SPEED_ONE..SPEEDS.len()).contains(&self.speed) && self.zoomed().is_none();
+        let way = self.promised().filter(|_| is_usual)?;
+        self.flowing()?.flow.hurry(self.time, way).filter(|(rate, _)| *rate > self.rate())
     }
 
     /// Plays what leads up to an example's answer, and stays there.
@@ -61,6 +91,10 @@ impl State {
     }
 
     pub(super) fn play_if_wanted(&mut self) {
+        if let Some((_, kept)) = self.promised().filter(|_| self.flow == FlowShown::Still) {
+            self.watching.promise = None;
+            self.go_to(kept);
+        }
         let is_current =
             self.done.is_some() && self.job.is_none() && self.script.text() == &*self.text;
         let is_seen =
@@ -78,6 +112,7 @@ impl State {
     /// The reader has taken over.
     pub(super) fn stop_watching(&mut self) {
         (self.watching.wanted, self.watching.is_asked) = (None, false);
+        self.watching.promise = None;
         if self.watching.until.take().is_some() {
             self.playing = None;
         }

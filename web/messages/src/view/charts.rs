@@ -1,5 +1,6 @@
 //! The charts and the time line: values at the pointer, a table, marks on the slider, and faults.
 
+use crate::msg::Term;
 use crate::text::Num;
 pub use highwater_chart::TimeAxis;
 use highwater_chart::{OverviewRow, PanelKind, Picture, Rect, Theme, svg};
@@ -31,6 +32,7 @@ pub struct Drawing {
     pub bands: Vec<(f64, f64)>,
     pub rows: Vec<PartitionRow>,
     pub zooms: Vec<ZoomButton>,
+    pub terms: Vec<(Term, Bounds)>,
 }
 
 /// Left, top, width and height, in CSS pixels.
@@ -92,6 +94,7 @@ impl Drawing {
             bands: rows.iter().map(|(_, row)| (row.y, row.bottom())).collect(),
             rows: picture.overview_rows().into_iter().map(row).collect(),
             zooms: Vec::new(),
+            terms: Vec::new(),
         }
     }
 

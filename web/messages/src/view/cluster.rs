@@ -2,7 +2,7 @@
 
 use super::Bounds;
 use crate::AttrValue;
-use crate::msg::Node;
+use crate::msg::{Node, Term};
 use highwater_protocol::{NodeId, Offset};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -13,6 +13,7 @@ pub struct Cluster {
     pub targets: Rc<[Target]>,
     /// For each log, the right edge of each cell from 0 to 1, and its offset.
     pub cells: Vec<(NodeId, Vec<(f64, Offset)>)>,
+    pub terms: Vec<(Term, Bounds)>,
     /// It can be more than was asked for.
     pub height: u32,
 }

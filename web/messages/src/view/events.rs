@@ -92,6 +92,8 @@ pub struct Steps {
     pub steps: Vec<StoryStep>,
     /// Further harms, how much is chance, and how much is left out.
     pub notes: Vec<String>,
+    /// The settings in all of this that the reader can change.
+    pub settings: Vec<String>,
 }
 
 /// The part that a fault plays in the harms, for its line in the editor.
@@ -109,6 +111,8 @@ pub struct StoryStep {
     pub time: Time,
     /// `10–18 s`
     pub label: String,
+    /// Those of its phases in the charts.
+    pub numbers: Vec<usize>,
     pub text: String,
     /// Whether the clock is at this step.
     pub is_now: bool,

@@ -95,6 +95,8 @@ pub struct ShownRun {
     pub has_reasons: bool,
     /// Whether the charts show only a part of the run.
     pub zoomed: bool,
+    /// The time of the failures, if that is a small part of a long run.
+    pub failures: Option<(Time, Time)>,
     /// Whether the story behind the reason is open.
     pub story: bool,
     pub fate: Fate,

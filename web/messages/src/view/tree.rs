@@ -16,6 +16,8 @@ pub enum MenuOf {
     Bundle(Vec<u32>),
     /// The lost records that were written between two instants.
     Lost(Time, Time),
+    /// By its key.
+    Setting(String),
 }
 
 /// What the reader has chosen in an open menu: the id of a [`RowKind::Choice`], and the words of

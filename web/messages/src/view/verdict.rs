@@ -14,6 +14,8 @@ pub struct VerdictView {
     pub sentence: String,
     /// Line two; `None` until the causes are known.
     pub second: Option<String>,
+    /// The settings in it that the reader can change. `None` if none of its words lead anywhere.
+    pub settings: Option<Vec<String>>,
     /// Why the fault that was just added has changed nothing.
     pub no_effect: Option<String>,
     pub next: Next,

@@ -34,6 +34,9 @@ pub fn readout(drawing: &Drawing, read: &Readout, y: Option<f64>, x: &'static Te
                 if let Some(note) = note { <p>{ note }</p> }
                 <table>
                     { for rows.map(row) }
+                    if !replicas.is_empty() {
+                        <tr><td colspan="2"></td><th scope="col">{ x.log_end }</th></tr>
+                    }
                     { for replicas.iter().map(replica) }
                     { for more.iter().map(further) }
                 </table>

@@ -1,6 +1,7 @@
 //! Which controller is active, and when there is none.
 
-use crate::charts::model::{Lane, bands, split};
+use crate::charts::model::{Lane, Shown, bands};
+use crate::claims::OfController;
 use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::shapes::Class;
@@ -17,21 +18,23 @@ pub(super) fn lane(frame: &Frame) -> Option<Lane> {
     }
     let at = |time: Time| states.iter().rfind(|it| it.0 <= time);
     let state = |time| match at(time) {
-        Some((_, Some(address), _)) if is_known => {
-            let id = frame.names.schedule.node_id(*address).to_string();
-            (Class::ActiveController, vec![words.is_active(&id), id])
-        }
-        Some((_, Some(_), _)) => (Class::ActiveController, split(words.is_active("").trim())),
-        Some(_) => (Class::NoController, split(words.no_controller)),
-        None => (Class::Track, Vec::new()),
+        Some((_, Some(address), _)) => Shown::Claim(
+            Class::ActiveController,
+            OfController::Active(is_known.then_some(*address)).into(),
+        ),
+        Some(_) => Shown::Claim(Class::NoController, OfController::NoneActiveFor.into()),
+        None => Shown::Nothing,
     };
-    let mut bands = bands(frame.window(), states.iter().map(|it| it.0).collect(), &state);
+    let mut bands =
+        bands(frame.window(), states.iter().map(|it| it.0).collect(), &state, &|span, it| {
+            frame.claim(span, it)
+        });
     for band in &mut bands {
         if let Some((_, Some(_), epoch)) = at(band.span.0).filter(|_| is_known) {
             band.note = listed(words, &band.note, words.epoch(&epoch.to_string()));
         }
     }
-    Some(Lane::new(PanelKind::Controllers, None, split(words.controller), bands))
+    Some(Lane::new(PanelKind::Controllers, None, words.controller.into(), bands))
 }
 
 /// From when on which node was active, and in which epoch; 0 where one node models the quorum.

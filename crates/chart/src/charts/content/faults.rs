@@ -1,6 +1,5 @@
 //! Brief names for what was done to the cluster: "crash 1", "cut 2↔3".
 
-use crate::charts::model::Texts;
 use crate::frame::Frame;
 use crate::names::Names;
 use crate::picture::parts::Parts;
@@ -9,7 +8,7 @@ use crate::words::listed;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::schedule::{ClientVerb, Endpoint, LinkSpec, ProgramAction, Rack, Values};
 use highwater_sim::{Action, ActionKind, ActionTarget};
-use highwater_words::ChartTexts;
+use highwater_words::{ChartTexts, Wordings};
 
 /// A storm of actions needs no endless tooltip.
 const LINES_MAX: usize = 20;
@@ -18,7 +17,9 @@ const LINES_MAX: usize = 20;
 pub(in crate::charts) struct Fault {
     pub actions: Vec<(Time, u32)>,
     pub is_harmful: bool,
-    pub texts: Texts,
+    /// Whether it is behind the verdict's harm.
+    pub is_cause: bool,
+    pub texts: Wordings,
     /// The gravest action, and what it was done to.
     pub verb: String,
     pub target: String,
@@ -51,6 +52,9 @@ pub(in crate::charts) fn within(frame: &Frame, apart: u64) -> Vec<Fault> {
 fn fault(frame: &Frame, actions: Vec<(Time, u32)>) -> Fault {
     let (names, words) = (frame.names, frame.words);
     let (mut kinds, mut lines) = (Vec::<(String, Vec<&Action>)>::new(), Vec::new());
+    let is_cause = |index: u32| frame.account.is_some_and(|account| account.is_harmful(index));
+    let causes = actions.iter().filter(|it| is_cause(it.1));
+    let causes = Vec::from_iter(causes.map(|it| &names.schedule.actions[it.1 as usize].action));
     for (time, index) in &actions {
         let action = &names.schedule.actions[*index as usize].action;
         let verb = named(frame, action, "").unwrap_or_default();
@@ -65,17 +69,19 @@ fn fault(frame: &Frame, actions: Vec<(Time, u32)>) -> Fault {
         }
     }
     order::sort_by_key(&mut kinds, |(_, own)| {
-        (own[0].kind() != ActionKind::Crash, !is_fault(own[0]))
+        let is_cause = own.iter().any(|action| causes.contains(action));
+        (!is_cause, own[0].kind() != ActionKind::Crash, !is_fault(own[0]))
     });
     let each = kinds.iter().filter_map(|(_, own)| named(frame, own[0], &targets(names, own)));
-    let each: Texts = each.collect();
+    let each: Vec<String> = each.collect();
     let mut texts =
-        Vec::from_iter(each.iter().cloned().reduce(|all, next| listed(words, all, next)));
+        Wordings::from_iter(each.iter().cloned().reduce(|all, next| listed(words, all, next)));
     if each.len() > 1 {
         texts.extend([words.and_more(&each[0], &(each.len() - 1).to_string()), each[0].clone()]);
     }
     let (verb, gravest) = kinds.swap_remove(0);
     Fault {
+        is_cause: !causes.is_empty(),
         actions,
         is_harmful: is_fault(gravest[0]),
         texts,

@@ -1,14 +1,15 @@
 //! Who leads each partition, and how many each broker leads.
 
 use super::{replicas, titled};
-use crate::charts::model::{Lane, Row, Title, bands, split};
+use crate::charts::model::{Lane, Row, Shown, Title, bands};
+use crate::claims::{OfLog, OfPartitions};
 use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::shapes::Class;
 use crate::topics::ordinary;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::{PartitionHistory, Series};
-use highwater_words::count;
+use highwater_words::{Wordings, count};
 use std::collections::BTreeMap;
 
 /// Most partitions that get a lane.
@@ -18,25 +19,24 @@ pub(super) fn of_partitions(frame: &Frame) -> Vec<Row<'static>> {
     let (words, history) = (frame.words, frame.names.history);
     let lane = |own: &PartitionHistory| {
         let state = |time| {
-            let Some((.., change)) = own.change_at(time) else {
-                return (Class::Track, Vec::new());
+            let Some((.., change)) = own.change_at(time) else { return Shown::Nothing };
+            let now = &change.registration;
+            let leader = now.leader.map(|id| (id, now.replicas.first() == Some(&id)));
+            let class = match leader {
+                None => Class::HeatNone,
+                Some((_, true)) => Class::HeatPreferred,
+                Some((_, false)) => Class::HeatOther,
             };
-            let Some(leader) = change.registration.leader else {
-                return (Class::HeatNone, split(words.no_leader));
-            };
-            let mut texts = vec![words.broker(&leader.to_string()), leader.to_string()];
-            if change.registration.replicas.first() == Some(&leader) {
-                return (Class::HeatPreferred, texts);
-            }
-            texts.insert(0, words.not_preferred(&texts[0]));
-            (Class::HeatOther, texts)
+            Shown::Claim(class, OfLog::Leader(leader).into())
         };
-        let bands = bands(frame.window(), own.changes.iter().map(|it| it.0).collect(), &state);
+        let claim = |span, statement| frame.labeler.label(own.partition, span, statement);
+        let bands =
+            bands(frame.window(), own.changes.iter().map(|it| it.0).collect(), &state, &claim);
         let names = vec![frame.names.partition(own.partition), format!("/{}", own.index)];
-        Lane::new(PanelKind::Leaders, Some(own.partition.0), names, bands)
+        Lane::new(PanelKind::Leaders, Some(own.partition.0), names.into(), bands)
     };
     let hidden = ordinary(history).skip(LANES_MAX).count();
-    let remarks = Vec::from_iter((hidden > 0).then(|| words.leaders_more(&count(hidden))));
+    let remarks = Wordings::from_iter((hidden > 0).then(|| words.leaders_more(&count(hidden))));
     let title = Title { text: words.leaders, remarks, ..Title::default() };
     titled(title, ordinary(history).take(LANES_MAX).map(lane).collect())
 }
@@ -53,13 +53,16 @@ pub(super) fn are_the_news(frame: &Frame) -> bool {
 
 pub(super) fn counts(frame: &Frame) -> Vec<Row<'static>> {
     let history = frame.names.history;
+    let ids = Vec::from_iter(ordinary(history).map(|it| it.partition));
     let brokers: Vec<NodeId> = history.brokers.iter().map(|it| it.broker).collect();
     let lane = |(broker, led): (NodeId, Series)| {
-        let state = |time| match led.at(time).unwrap_or(0) {
-            0 => (Class::Track, split("0")),
-            some => (Class::LeaderCount, vec![count(some)]),
+        let state = |time| {
+            let some = led.at(time).unwrap_or(0) as usize;
+            let class = if some > 0 { Class::LeaderCount } else { Class::Track };
+            Shown::Claim(class, OfPartitions::Led(vec![broker], some).of(&ids))
         };
-        let bands = bands(frame.window(), led.iter().map(|it| it.0).collect(), &state);
+        let claim = |span, statement| frame.claim(span, statement);
+        let bands = bands(frame.window(), led.iter().map(|it| it.0).collect(), &state, &claim);
         Lane::new(
             PanelKind::LeaderCount,
             Some(broker.0),

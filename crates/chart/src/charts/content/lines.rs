@@ -1,15 +1,16 @@
 //! The lines of a plot of offsets: the high watermark, and those that visibly differ from it.
 
 use super::readers;
-use crate::charts::model::{Line, Piece, Plot, Subject, Texts, latest, split};
+use crate::charts::model::{Line, Piece, Plot, Subject, cut, latest};
+use crate::claims::{OfLog, OfReplica};
 use crate::frame::Frame;
 use crate::program::commits;
 use crate::pyramid::SeriesKey;
 use crate::shapes::Class;
 use highwater_protocol::{Offset, Time, order};
-use highwater_sim::ledger::Interval;
+use highwater_sim::ledger::{Interval, merged};
 use highwater_sim::{Process, ReplicaHistory, Role, Series};
-use highwater_words::count;
+use highwater_words::Wordings;
 use std::cmp::Reverse;
 
 /// At how many instants two lines are compared: a prime, so as not to keep step with a producer.
@@ -25,6 +26,8 @@ pub(super) fn plot<'a>(frame: &mut Frame, subject: Subject<'a>) -> Plot<'a> {
         marks: Vec::new(),
         gaps: Vec::new(),
         extent: (0, 3),
+        total: Wordings::default(),
+        falls: Vec::new(),
     };
     if frame.observed.is_some() {
         return plot;
@@ -88,10 +91,10 @@ pub(in crate::charts) fn log<'a>(
 /// Beside groups or transactions, "committed" would have two meanings.
 fn committed<'a>(frame: &Frame, subject: &Subject<'a>) -> Line<'a> {
     let words = frame.words;
-    let is_ambiguous = frame.has_groups() || !frame.names.history.last_stable.is_empty();
+    let is_ambiguous = frame.names.has_groups() || !frame.names.history.last_stable.is_empty();
     Line {
         class: Class::HighWatermark,
-        names: split(if is_ambiguous { words.high_watermark } else { words.committed_short }),
+        names: if is_ambiguous { words.high_watermark } else { words.committed_short }.into(),
         note: words.high_watermark.to_owned(),
         pieces: vec![(
             SeriesKey::HighWatermark(subject.id()),
@@ -101,40 +104,52 @@ fn committed<'a>(frame: &Frame, subject: &Subject<'a>) -> Line<'a> {
     }
 }
 
-/// The log end of whoever leads.
+/// The log end of whoever leads. It breaks while that broker is down.
 pub(in crate::charts) fn written<'a>(subject: &Subject<'a>) -> Line<'a> {
-    let (words, (start, end)) = (subject.names.words, subject.window);
-    let all = subject.partition.leaderships(Time(end.0 + 1)).into_iter();
-    let pieces =
-        all.filter(|((from, to), _)| *to > start.max(*from)).filter_map(|((from, to), leader)| {
-            Some(log(
-                subject,
-                subject.partition.replica(leader?)?,
-                (from.max(start), Time(to.0 - 1)),
-            ))
-        });
-    Line {
-        class: Class::LeaderLogEnd,
-        names: split(words.line_written),
-        note: words.leader_log_end.to_owned(),
-        pieces: pieces.collect(),
+    let (partition, (start, end)) = (subject.partition, subject.window);
+    let mut pieces = Vec::new();
+    for ((from, to), leader) in partition.leaderships(Time(end.0 + 1)) {
+        let Some(replica) = leader.and_then(|id| partition.replica(id)) else { continue };
+        let span = (from.max(start), to.max(start));
+        let is_up = |time| {
+            latest(&replica.states, time).is_some_and(|it| {
+                !matches!(it.process, Process::Down | Process::Starting) && !it.offline
+            })
+        };
+        let times = cut(span, replica.states.iter().map(|it| it.0).collect());
+        for (from, to) in merged(times.into_iter().filter(|it| is_up(it.0)).collect()) {
+            // Until an elected broker takes over, the high watermark is that of the old leader.
+            let marks = &partition.high_watermark;
+            let later = marks.range(marks.count_until(from)..marks.count_until(to)).map(|it| it.0);
+            let has_all = |time: &Time| replica.log_end_offset.at(*time) >= marks.at(*time);
+            let Some(from) = [from].into_iter().chain(later).find(has_all).filter(|it| *it < to)
+            else {
+                continue;
+            };
+            subject.claim((from, to.min(end)), OfLog::Written(replica.broker));
+            pieces.push(log(subject, replica, (from, Time(to.0 - 1))));
+        }
     }
+    let words = subject.names.words;
+    let note = words.leader_log_end.to_owned();
+    Line { class: Class::LeaderLogEnd, names: words.line_written.into(), note, pieces }
 }
 
 /// How far readers have come, and between which offsets they can read.
 fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
     let (names, id, mut lines) = (subject.names, subject.id(), Vec::new());
     let (words, history) = (names.words, names.history);
-    let mut add = |class, names: Texts, note: String, key, series| {
+    let mut add = |class, names: Wordings, note: String, key, series| {
         lines.push(Line { class, names, note, pieces: vec![(key, series, subject.window)] });
     };
-    let read_by =
-        |name: &str| vec![words.read_by(name), name.to_owned(), words.line_position.to_owned()];
-    let offset_of = |name| vec![words.offset_short(name), words.line_commit.to_owned()];
+    let read_by = |name: &str| {
+        vec![words.read_by(name), name.to_owned(), words.line_position.to_owned()].into()
+    };
+    let offset_of = |name| vec![words.offset_short(name), words.line_commit.to_owned()].into();
     if let Some(series) = history.last_stable(id) {
         add(
             Class::LastStable,
-            split(words.line_stable),
+            words.line_stable.into(),
             words.last_stable.to_owned(),
             SeriesKey::LastStable(id),
             series,
@@ -143,7 +158,7 @@ fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
     if let Some(series) = history.log_start(id) {
         add(
             Class::LogStart,
-            split(words.line_start),
+            words.line_start.into(),
             words.log_start.to_owned(),
             SeriesKey::LogStart(id),
             series,
@@ -153,7 +168,7 @@ fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
     for (rank, (index, own)) in groups.iter().copied().enumerate().take(2) {
         let name = names.group(index);
         let (position, offset) = match groups.len() {
-            1 => (split(words.line_position), split(words.line_commit)),
+            1 => (words.line_position.into(), words.line_commit.into()),
             _ => (read_by(name), offset_of(name)),
         };
         let class = if rank == 0 { Class::GroupPosition } else { Class::OtherGroupPosition };
@@ -250,12 +265,18 @@ fn stray<'a>(
     let stretches = all.chunk_by(|one, next| one.1.is_some() == next.1.is_some());
     let far = stretches.filter(|own| own.len() > 20 && own.iter().any(|it| it.1 > Some(range / 6)));
     let own = far.max_by_key(|own| own.len())?;
-    let (from, to, step) = (own[0].0, own[own.len() - 1].0, all[1].0.since(all[0].0));
+    let (from, to) = (own[0].0, own[own.len() - 1].0);
     let (id, end) = (replica.broker.to_string(), ends.at(to)?);
-    let long = match ends.at(from) == Some(end) {
-        true => words.stays_at(&words.broker(&id), &count(end)),
-        false => words.log_end(&id),
+    let moves = ends.range(ends.count_until(from)..ends.count_until(to)).any(|it| it.1 != end);
+    let names = match ends.at(from) == Some(end) && !moves {
+        true => subject.claim((from, to), OfReplica::StaysAt(end).of(replica.broker)),
+        false => words.log_end(&id).into(),
     };
-    let pieces = vec![log(subject, replica, (from, (to + step).min(subject.window.1)))];
-    Some(Line { class: Class::LogEnd, names: vec![long], note: words.log_end(&id), pieces })
+    let pieces = vec![log(subject, replica, (from, to))];
+    Some(Line {
+        class: Class::LogEnd,
+        names: names.or(words.broker(&id)),
+        note: words.log_end(&id),
+        pieces,
+    })
 }

@@ -1,32 +1,34 @@
 //! What went wrong in a plot's partition: first the verdict's harm, then what else there is.
 
-use crate::account::{Outage, PartitionAccount, Records};
-use crate::charts::model::{Gap, Marks, Plot, Subject, overlap, split};
-use crate::harm::{self, Label, Point};
+use super::gaps;
+use crate::account::{PartitionAccount, Records};
+use crate::charts::model::{Marks, Plot, Subject};
+use crate::claims::{OfHarm, OfLog, Statement, Tense};
+use crate::harm::{self, Point};
 use crate::look::Tone;
-use crate::scale::length_label;
 use crate::shapes::Class;
 use crate::words::says;
 use highwater_protocol::order;
-use highwater_sim::ledger::harms::{Kind, Owner};
-use highwater_sim::ledger::{DELAY, Interval, merged};
-use highwater_words::{Lang, count};
-use std::cmp::Reverse;
+use highwater_sim::ledger::DELAY;
+use highwater_sim::ledger::harms::{Kind, Owner, Unit};
 
-pub(super) fn add(plot: &mut Plot, lang: Lang) {
+pub(super) fn add(plot: &mut Plot) {
     let subject = plot.subject.clone();
-    let (words, own) = (subject.names.words, subject.own_account());
+    let own = subject.own_account();
     if let Some(own) = own {
         let point = subject.account.and_then(|it| it.point.as_ref());
-        let point = point.and_then(|it| Some((it, it.label(Some(subject.id()), lang)?)));
-        let kind = point.as_ref().map(|(point, _)| point.harm.kind);
+        let point = point.filter(|it| it.since(Some(subject.id())).is_some());
         match point {
-            Some((point, label)) if own.point.is_empty() => add_lasting(plot, own, point, label),
-            Some((point, label)) => add_point(plot, own, point.harm.kind, label),
+            Some(point) if own.point.is_empty() => gaps::add_point(plot, own, point),
+            Some(point) => add_point(plot, own, point),
             None => {}
         }
-        add_others(plot, own, kind);
-        add_gaps(plot, own);
+        add_others(plot, own, point.map(|point| point.harm.kind));
+        gaps::add_others(plot, own);
+        let falls = crate::falls::of(subject.partition).into_iter();
+        let falls = falls.filter(|it| (subject.window.0..=subject.window.1).contains(&it.time));
+        plot.falls =
+            falls.map(|it| (it, subject.claim((it.time, it.time), OfLog::Fell(it)))).collect();
     }
     // Beside a harm, truncations only distract.
     if own.is_none_or(|own| own.lost.is_empty())
@@ -38,7 +40,7 @@ pub(super) fn add(plot: &mut Plot, lang: Lang) {
             (Class::Cut, Class::CutMark),
             Tone::Muted,
             &cuts,
-            &|n| words.truncated(n),
+            &|records| OfLog::Truncated(records).into(),
         ));
     }
     // So that every mark is within the scale.
@@ -58,10 +60,15 @@ pub(super) fn add_cure(before: &Plot, after: &mut Plot) {
         .is_some_and(|own| own.lost.is_empty() && own.at_risk.is_empty());
     let Some(lost) = lost.filter(|_| is_cured) else { return };
     let time = lost.records[0].until.min(after.subject.window.1);
+    let none = OfHarm::Records { kind: Kind::Lost, records: 0, group: None };
     let (records, texts) =
-        (vec![Records::at(time, 0, None)], vec![after.subject.names.words.mark_lost("0")]);
+        (vec![Records::at(time, 0, None)], after.subject.claim(after.subject.window, none));
     // It is the point of the comparison, so it gets its place before an outage's label.
-    after.gaps.iter_mut().for_each(|gap| gap.is_point = false);
+    for gap in &mut after.gaps {
+        gap.is_point = false;
+        gap.phases.clear();
+    }
+    after.total.clear();
     let place = after.marks.iter().filter(|it| it.is_point).count();
     let classes = (Class::Track, Class::Track);
     after.marks.insert(place, Marks { classes, records, texts, tone: Tone::Ink, is_point: true });
@@ -90,120 +97,57 @@ fn marks(
     classes: (Class, Class),
     tone: Tone,
     all: &[Records],
-    name: &dyn Fn(&str) -> String,
+    statement: &dyn Fn(u64) -> Statement,
 ) -> Option<Marks> {
     let mut records = all.to_vec();
     records.retain(|it| it.until >= subject.window.0 && it.written.0 <= subject.window.1);
-    let texts = vec![name(&count(records.iter().map(|it| it.count).sum::<u64>()))];
-    (!records.is_empty()).then_some(Marks { classes, records, texts, tone, is_point: false })
+    let count = records.iter().map(|it| it.count).reduce(|sum, next| sum + next)?;
+    let texts = subject.claim(subject.window, statement(count));
+    Some(Marks { classes, records, texts, tone, is_point: false })
 }
 
-fn add_point(plot: &mut Plot, own: &PartitionAccount, kind: Kind, label: Label) {
-    let names = plot.subject.names;
-    let name = |figure: &str| harm::name(kind, figure, names.words);
-    let Some(mut marks) = marks(&plot.subject, classes(kind), label.tone, &own.point, &name) else {
+fn add_point(plot: &mut Plot, own: &PartitionAccount, point: &Point) {
+    let (subject, kind) = (&plot.subject, point.harm.kind);
+    let is_in_window =
+        |it: &Records| it.until >= subject.window.0 && it.written.0 <= subject.window.1;
+    let statement =
+        |records| match own.point.iter().all(is_in_window) || kind.unit() != Unit::Records {
+            true => {
+                let (within, tense) = (Some(subject.id()), Tense::Plain);
+                let amount = point.amount(within, None);
+                OfHarm::Verdict { kind, within, amount, clients: Vec::new(), tense }.into()
+            }
+            false => OfHarm::Records { kind, records, group: None }.into(),
+        };
+    let Some(mut marks) = marks(subject, classes(kind), harm::tone(kind), &own.point, &statement)
+    else {
         return;
     };
-    if marks.records.len() == own.point.len() {
-        marks.texts = label.texts;
-    }
     if own.groups.len() > 1 && kind.owner() == Owner::Group {
-        marks.texts.insert(0, says(names.words, names.group(own.groups[0].group), &marks.texts[0]));
+        let name = subject.names.group(own.groups[0].group);
+        let named = says(subject.names.words, name, marks.texts.longest());
+        marks.texts.insert(0, named);
     }
     plot.marks.push(Marks { is_point: true, ..marks });
 }
 
-/// A harm that consists of times. The longest has the label.
-fn add_lasting(plot: &mut Plot, own: &PartitionAccount, point: &Point, mut label: Label) {
-    let (subject, names) = (&plot.subject, plot.subject.names);
-    let mut spans = merged(point.parts(Some(subject.id())).map(|(part, _)| part.when).collect());
-    spans.retain(|span| span.0 <= subject.window.1 && subject.window.0 < span.1);
-    order::sort_by_key(&mut spans, |span| Reverse(span.1.since(span.0)));
-    let Some((longest, others)) = spans.split_first() else { return };
-    let only = |all: &[Outage]| {
-        all.iter()
-            .find(|it| overlap(it.interval, *longest) && it.only.len() == 1)
-            .map(|it| it.only[0])
-    };
-    let client = match point.harm.kind {
-        Kind::Writes => only(&own.no_writes).map(|index| names.producer(index)),
-        Kind::Reads | Kind::Idle => only(&own.no_reads).map(|index| names.reader(index)),
-        _ => None,
-    };
-    if let Some(client) = client {
-        label.texts.insert(0, says(names.words, client, &label.texts[0]));
-    }
-    plot.gaps.push(Gap { span: *longest, texts: label.texts, is_point: true });
-    plot.gaps.extend(others.iter().map(|span| Gap {
-        span: *span,
-        texts: vec![length(*span)],
-        is_point: false,
-    }));
-}
-
-fn length((from, to): Interval) -> String {
-    length_label(to.since(from))
-}
-
 /// The harms to records, other than the verdict's.
 fn add_others(plot: &mut Plot, own: &PartitionAccount, point: Option<Kind>) {
-    let names = plot.subject.names;
-    let mut add = |kind, all: &[Records], group: Option<&str>| {
-        let name = |figure: &str| {
-            let text = harm::name(kind, figure, names.words);
-            group.map_or(text.clone(), |group| says(names.words, group, text))
-        };
+    let mut add = |kind, all: &[Records], group: Option<usize>| {
+        let statement = |records| OfHarm::Records { kind, records, group }.into();
         let tone = if kind == Kind::Aborted { Tone::Muted } else { harm::tone(kind) };
-        plot.marks.extend(marks(&plot.subject, classes(kind), tone, all, &name));
+        plot.marks.extend(marks(&plot.subject, classes(kind), tone, all, &statement));
     };
     let kinds = own.by_kind().into_iter().filter(|(kind, _)| Some(*kind) != point);
     let (grave, lesser): (Vec<_>, Vec<_>) = kinds.partition(|(kind, _)| *kind <= Kind::Missed);
     grave.into_iter().for_each(|(kind, all)| add(kind, all, None));
     for (rank, group) in own.groups.iter().enumerate().take(2) {
-        let name = (own.groups.len() > 1).then(|| names.group(group.group));
+        let named = (own.groups.len() > 1).then_some(group.group);
         let kinds =
             group.by_kind().into_iter().filter(|(kind, _)| rank > 0 || Some(*kind) != point);
-        kinds.for_each(|(kind, all)| add(kind, all, name));
+        kinds.for_each(|(kind, all)| add(kind, all, named));
     }
     lesser.into_iter().for_each(|(kind, all)| add(kind, all, None));
-}
-
-/// Outages of writes, and then those of reads at other times.
-fn add_gaps(plot: &mut Plot, own: &PartitionAccount) {
-    let (names, window) = (plot.subject.names, plot.subject.window);
-    for (kind, all) in [(Kind::Writes, &own.no_writes), (Kind::Reads, &own.no_reads)] {
-        let before = plot.gaps.len();
-        for Outage { interval: span, only } in all.iter().filter(|it| overlap(it.interval, window))
-        {
-            if plot.gaps[..before].iter().any(|gap| overlap(gap.span, *span)) {
-                continue;
-            }
-            let mut text = harm::name(kind, &length(*span), names.words);
-            if let Some((first, more)) = only.split_first() {
-                let name = if kind == Kind::Writes {
-                    names.producer(*first)
-                } else {
-                    names.reader(*first)
-                };
-                let who = if more.is_empty() {
-                    name.to_owned()
-                } else {
-                    format!("{name} +{}", more.len())
-                };
-                text = says(names.words, who, text);
-            }
-            plot.gaps.push(Gap { span: *span, texts: vec![text, length(*span)], is_point: false });
-        }
-        order::sort_by_key(&mut plot.gaps[before..], |it| Reverse(it.span.1.since(it.span.0)));
-    }
-    if plot.gaps.is_empty() && plot.marks.is_empty() {
-        let stuck = own.stuck.iter().filter(|it| overlap(**it, window) && it.1.since(it.0) > DELAY);
-        plot.gaps.extend(stuck.map(|span| Gap {
-            span: *span,
-            texts: split(names.words.nothing_commits),
-            is_point: false,
-        }));
-    }
 }
 
 /// What was cut from the replicas' logs, in the order of time.

@@ -3,18 +3,16 @@
 use super::titled;
 use crate::account::Account;
 use crate::account::health::{Group, Health};
-use crate::charts::model::{
-    Band, Lane, Row, Summary, Texts, Title, Value, bands, covers, edges, split,
-};
+use crate::charts::model::{Band, Lane, Row, Shown, Summary, Title, Value, bands, covers, edges};
+use crate::claims::OfPartitions;
 use crate::frame::Frame;
 use crate::options::PanelKind;
-use crate::scale::length_label;
 use crate::shapes::Class;
 use crate::topics::ordinary;
-use crate::words::{listed, says};
+
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::{Interval, merged, total};
-use highwater_words::{ChartTexts, count as thousands};
+use highwater_words::{ChartTexts, Wordings, count as thousands};
 
 pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     let all: Vec<PartitionId> = ordinary(frame.names.history).map(|it| it.partition).collect();
@@ -32,8 +30,12 @@ pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
             *band = Band::new(band.span, band.class, texts.collect());
         }
         let is_chosen = frame.partition.is_some_and(|it| group.members.contains(&it.partition));
-        let summary =
-            Summary { sentence: described(frame, group), is_chosen, losses: group.losses.clone() };
+        let summary = Summary {
+            sentence: described(frame, group),
+            is_chosen,
+            losses: group.losses.clone(),
+            members: group.members.clone(),
+        };
         Lane {
             summary: Some(summary),
             ..Lane::new(PanelKind::Overview, Some(group.members[0].0), names, bands)
@@ -41,12 +43,17 @@ pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     };
     let mut title = Title { text: frame.words.overview, ..Title::default() };
     if !frame.names.history.producers.is_empty() {
-        let stops = all.iter().flat_map(|id| match account.partition(*id) {
-            Some(own) if !own.is_written => own.stuck.clone(),
-            _ => stops(account, &[*id]),
-        });
-        (title.text, title.value) =
-            (frame.words.writes_title, Some(Value::Writes(stops.collect(), all.len())));
+        let stops = all
+            .iter()
+            .flat_map(|id| match account.partition(*id) {
+                Some(own) if !own.is_written => merged([&own.stuck[..], &own.refusing].concat()),
+                Some(own) => {
+                    merged([&own.no_writes.any[..], &own.no_leader, &own.refusing].concat())
+                }
+                None => Vec::new(),
+            })
+            .collect();
+        (title.text, title.value) = (frame.words.writes_title, Some(Value::Writes(all, stops)));
     }
     titled(title, account.groups.rows(most).into_iter().map(lane).collect())
 }
@@ -54,7 +61,7 @@ pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
 /// Each outage of writes in these partitions.
 fn stops(account: &Account, ids: &[PartitionId]) -> Vec<Interval> {
     let own = ids.iter().filter_map(|id| account.partition(*id));
-    own.flat_map(|it| &it.no_writes).map(|it| it.interval).collect()
+    own.flat_map(|it| &it.no_writes.any).copied().collect()
 }
 
 /// What producers saw of a group. Where they saw nothing, its health.
@@ -69,42 +76,41 @@ fn course(frame: &Frame, account: &Account, group: &Group) -> Vec<Band> {
     for (from, to) in each {
         longest[index(from)] = longest[index(from)].max(Some(to.since(from)));
     }
-    let mut times = edges(&stopped);
+    let own = group.members.iter().filter_map(|id| account.partition(*id));
+    let refusing = merged(own.flat_map(|it| &it.refusing).copied().collect());
+    let mut times = [edges(&stopped), edges(&refusing)].concat();
     times.extend(Health::ALL.iter().flat_map(|it| edges(group.course.or_worse(*it))));
-    bands(frame.window(), times, &|time| {
-        if let Some(length) = longest[index(time)].filter(|_| covers(&stopped, time)) {
-            let length = length_label(length);
-            let mut texts = split(&words.no_writes_up_to(&length));
-            if group.members.len() == 1 {
-                texts[0] = words.no_writes(&length);
+    let state = |time| {
+        let health = Health::ALL.into_iter().find(|it| covers(group.course.or_worse(*it), time));
+        let (class, value) = match (longest[index(time)].filter(|_| covers(&stopped, time)), health)
+        {
+            (Some(length), _) => (Class::ProducerWaits, OfPartitions::NoWrites(length)),
+            (_, None) if frame.observed.is_some() => {
+                return Shown::Words(Class::Track, words.unknown.into());
             }
-            return (Class::ProducerWaits, texts);
-        }
-        match Health::ALL.into_iter().find(|it| covers(group.course.or_worse(*it), time)) {
-            Some(health) if is_written && health >= Health::IsrReduced => {
-                (Class::Healthy, split(words.takes_writes))
+            (_, None) => return Shown::Nothing,
+            (_, Some(health)) if health != Health::NoLeader && covers(&refusing, time) => {
+                (Class::ProducerWaits, OfPartitions::RefuseWrites)
             }
-            Some(Health::NoLeader) => (
-                Class::NoLeader,
-                vec![words.health_no_leader.to_owned(), words.mark_no_writes.to_owned()],
-            ),
-            Some(health) => (class(health), split(name_in(frame, health))),
-            None => {
-                (Class::Track, frame.observed.map(|_| split(words.unknown)).unwrap_or_default())
+            (_, Some(health)) if is_written && health >= Health::IsrReduced => {
+                (Class::Healthy, OfPartitions::AllTakeWrites)
             }
-        }
-    })
+            (_, Some(health)) => (class(health), OfPartitions::Health(health)),
+        };
+        Shown::Claim(class, value.of(&group.members))
+    };
+    bands(frame.window(), times, &state, &|span, statement| frame.claim(span, statement))
 }
 
 /// `orders/0`, `clicks 0,1,3`, `orders, all 6`, `12 partitions`.
-fn names(frame: &Frame, group: &Group, is_rest: bool) -> Texts {
+fn names(frame: &Frame, group: &Group, is_rest: bool) -> Wordings {
     let (words, history, count) =
         (frame.words, frame.names.history, thousands(group.members.len()));
     let own = Vec::from_iter(group.members.iter().filter_map(|id| history.partition(*id)));
     if let [only] = own[..] {
-        return vec![frame.names.partition(only.partition), format!("/{}", only.index)];
+        return vec![frame.names.partition(only.partition), format!("/{}", only.index)].into();
     }
-    let (topic, mut names) = (own[0].topic, Vec::new());
+    let (topic, mut names) = (own[0].topic, Wordings::default());
     if !is_rest && own.iter().all(|it| it.topic == topic) {
         let name = frame.names.topic(topic);
         if ordinary(history).filter(|it| it.topic == topic).count() == own.len() {
@@ -143,34 +149,14 @@ pub(crate) fn name(words: &ChartTexts, health: Health) -> &'static str {
     }
 }
 
-/// The same in a picture. Beside consumer groups, "commits" would be taken for theirs.
-fn name_in(frame: &Frame, health: Health) -> &'static str {
-    match health {
-        Health::Stalled if frame.has_groups() => frame.words.health_stuck,
-        _ => name(frame.words, health),
-    }
-}
-
-/// `orders/0 and 7 more: 10 lost, no working leader for 13 s`.
 fn described(frame: &Frame, group: &Group) -> String {
-    let words = frame.words;
-    let mut said = Vec::new();
-    said.extend((group.lost() > 0).then(|| words.mark_lost(&thousands(group.lost()))));
-    said.extend((group.at_risk > 0).then(|| words.mark_at_risk(&thousands(group.at_risk))));
     let [skipped, repeated] = group.misread;
-    said.extend((skipped > 0).then(|| words.mark_skipped(&thousands(skipped))));
-    said.extend((repeated > 0).then(|| words.mark_repeated(&thousands(repeated))));
-    for health in Health::ALL.into_iter().filter(|health| *health != Health::Well) {
-        let time = total(&group.course.intervals(health));
-        said.extend(
-            (time.0 > 0).then(|| words.health_for(name_in(frame, health), &length_label(time))),
-        );
-    }
-    let said = said.into_iter().reduce(|before, next| listed(words, before, next));
-    let worst = frame.names.partition(group.members[0]);
-    let who = match group.members.len() - 1 {
-        0 => worst,
-        more => words.row_of(&worst, &thousands(more)),
-    };
-    says(words, who, said.as_deref().unwrap_or(words.health_well))
+    let troubles = Health::ALL.into_iter().filter(|health| *health != Health::Well);
+    let times = troubles.map(|health| (health, total(&group.course.intervals(health))));
+    let records = [group.lost(), group.at_risk, skipped, repeated];
+    let summary = OfPartitions::Summary(records, times.filter(|it| it.1.0 > 0).collect());
+    frame
+        .claim((Time::ZERO, frame.names.history.now), summary.of(&group.members))
+        .longest()
+        .to_owned()
 }

@@ -2,18 +2,18 @@
 
 use super::titled;
 use crate::account::Account;
-use crate::charts::model::{Band, Lane, Row, Title, Value, bands, covers, cut, edges, split};
+use crate::charts::model::{Band, Lane, Row, Shown, Title, Value, bands, covers, cut, edges};
+use crate::claims::{OfGroup, OfProducer, Transaction};
 use crate::frame::Frame;
 use crate::options::PanelKind;
-use crate::scale::length_label;
 use crate::shapes::Class;
-use crate::words::listed;
 use highwater_protocol::internal::TopicRole;
-use highwater_protocol::transaction::{Decision, TransactionState};
+use highwater_protocol::transaction::TransactionState;
 use highwater_protocol::{PartitionId, Time, order};
-use highwater_sim::history::{GroupHistory, GroupPartition};
+use highwater_sim::history::GroupPartition;
 use highwater_sim::schedule::{Client, ClientVerb};
 use highwater_sim::{Action, History};
+use highwater_words::Wordings;
 
 /// The groups that read a partition, each with its index, the one that fared worst first.
 pub(in crate::charts) fn of<'a>(
@@ -37,16 +37,16 @@ pub(super) fn groups(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     let Some((first, chosen)) = all.first().copied() else { return Vec::new() };
     let mut title = Title { text: words.readers_title, ..Title::default() };
     let group = &names.history.groups[first];
-    let coordinator = coordinator(frame, group, names.group(first));
+    let coordinator = coordinator(frame, first);
     let most = most - usize::from(coordinator.is_some());
-    let lane = |index: usize, own, names| Lane {
+    let lane = |index: usize, own, names: Vec<String>| Lane {
         owner: Some(words.group(frame.names.group(index))),
-        ..Lane::new(PanelKind::Groups, Some(index as u16), names, members(frame, index, own))
+        ..Lane::new(PanelKind::Groups, Some(index as u16), names.into(), members(frame, index, own))
     };
     let mut lanes = Vec::new();
     if all.len() == 1 {
         (title.headings, title.value) =
-            (vec![words.group(names.group(first))], Some(Value::Lag(first)));
+            (words.group(names.group(first)).into(), Some(Value::Lag(first)));
         let has_all = frame.has_overview && group.partitions.len() <= most.min(3);
         for own in group.partitions.iter().filter(|it| has_all || it.partition == chosen.partition)
         {
@@ -90,33 +90,38 @@ fn members(frame: &Frame, group: usize, own: &GroupPartition) -> Vec<Band> {
         last == Some(&(since, member, ClientVerb::Crash))
             && !rebalances.iter().any(|it| since <= it.1 && it.0 <= now)
     };
-    let mut bands = bands(frame.window(), times, &|time| {
+    let state = |time| {
         let owner = match own.owners[..own.owners.partition_point(|it| it.0 <= time)] {
             [.., (_, Some(last)), (at, None)] if keeps(last, (at, time)) => Some(Some(last)),
             ref past => past.last().map(|it| it.1),
         };
-        let name = owner.flatten().map(|index| names.consumer(index.into()));
+
         let verb = verbs.iter().rfind(|it| it.0 <= time && Some(it.1) == owner.flatten());
-        match (name, verb.map(|it| it.2), covers(rebalances, time)) {
-            (.., true) if owner.is_none() => (Class::Track, split(words.members_join)),
-            (.., true) => (Class::Rebalance, split(words.rebalance)),
-            (Some(name), Some(ClientVerb::Crash), _) => {
-                (Class::MemberAway, split(&words.member_down(name)))
+        let (class, value) = match (owner.flatten(), verb.map(|it| it.2), covers(rebalances, time))
+        {
+            (.., true) if owner.is_none() => (Class::Track, OfGroup::MembersJoin),
+            (.., true) => (Class::Rebalance, OfGroup::Rebalance),
+            (Some(member), Some(ClientVerb::Crash), _) => {
+                (Class::MemberAway, OfGroup::MemberDown(member))
             }
-            (Some(name), Some(ClientVerb::Pause), _) => {
-                (Class::MemberAway, split(&words.member_paused(name)))
+            (Some(member), Some(ClientVerb::Pause), _) => {
+                (Class::MemberAway, OfGroup::MemberPaused(member))
             }
-            (Some(name), ..) => (Class::Member, vec![words.named_consumer(name), name.to_owned()]),
-            (None, ..) => (Class::Track, split(words.no_member)),
-        }
-    });
+            (Some(member), ..) => (Class::Member, OfGroup::Member(member)),
+            (None, ..) => (Class::Track, OfGroup::NoMember),
+        };
+        Shown::Claim(class, value.of(group))
+    };
+    let claim = |span, statement| frame.labeler.label(own.partition, span, statement);
+    let mut bands = bands(frame.window(), times, &state, &claim);
     // A short rebalance is named on the member's band after it.
     let (short, mut began) = (frame.picture.axis.micros_per(60.0), None);
     for band in &mut bands {
         match band.class {
             Class::Rebalance => began = Some(band.span.0),
             Class::Member if began.take().is_some_and(|it| band.span.0.since(it).0 < short) => {
-                band.texts.insert(0, format!("{} → {}", words.rebalance, band.texts[0]));
+                let both = format!("{} → {}", words.rebalance, band.texts[0]);
+                band.texts.insert(0, both);
             }
             _ => {}
         }
@@ -125,7 +130,8 @@ fn members(frame: &Frame, group: usize, own: &GroupPartition) -> Vec<Band> {
 }
 
 /// `None` if it works on one broker all the time.
-fn coordinator(frame: &Frame, group: &GroupHistory, name: &str) -> Option<Lane> {
+fn coordinator(frame: &Frame, index: usize) -> Option<Lane> {
+    let (group, name) = (&frame.names.history.groups[index], frame.names.group(index));
     let (words, leaders) = (frame.words, group.coordinators(frame.names.history));
     let account =
         frame.account.zip(group.offsets_partition).and_then(|(all, id)| all.partition(id));
@@ -135,24 +141,23 @@ fn coordinator(frame: &Frame, group: &GroupHistory, name: &str) -> Option<Lane> 
     }
     let state = |time: Time| {
         let leader = leaders.iter().rfind(|(span, _)| span.0 <= time).and_then(|it| it.1);
-        let (none, fails) =
-            (words.no_coordinator.to_owned(), words.offset_commits_stall.to_owned());
-        match leader.map(|id| id.to_string()) {
-            None => (Class::NoCoordinator, vec![none]),
+        let (class, value) = match leader {
+            None => (Class::NoCoordinator, OfGroup::NoCoordinator),
             Some(id) if covers(absent, time) => {
-                (Class::NoCoordinator, vec![words.coordinator_away(&id), none])
+                (Class::NoCoordinator, OfGroup::CoordinatorAway(id))
             }
             Some(id) if covers(stalled, time) => {
-                (Class::CoordinatorStalled, vec![listed(words, words.broker(&id), &fails), fails])
+                (Class::CoordinatorStalled, OfGroup::CommitsFail(id))
             }
-            Some(id) => (Class::Coordinator, vec![words.coordinator(&id), words.broker(&id), id]),
-        }
+            Some(id) => (Class::Coordinator, OfGroup::Coordinator(id)),
+        };
+        Shown::Claim(class, value.of(index))
     };
     let times = [edges(absent), edges(stalled), leaders.iter().map(|(span, _)| span.0).collect()];
-    let bands = bands(frame.window(), times.concat(), &state);
+    let bands = bands(frame.window(), times.concat(), &state, &|span, it| frame.claim(span, it));
     Some(Lane {
         owner: Some(words.group(name)),
-        ..Lane::new(PanelKind::Groups, None, split(words.coordinator_lane), bands)
+        ..Lane::new(PanelKind::Groups, None, words.coordinator_lane.into(), bands)
     })
 }
 
@@ -160,40 +165,43 @@ fn coordinator(frame: &Frame, group: &GroupHistory, name: &str) -> Option<Lane> 
 pub(super) fn transactions(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     let (words, history) = (frame.words, frame.names.history);
     let ids = &frame.names.schedule.environment.keys(TopicRole::Transactions).names;
-    let each = history.transactions.iter().zip(ids).take(most).map(|(own, id)| {
-        let is_open =
-            |state| matches!(state, TransactionState::Ongoing | TransactionState::Prepare(_));
-        let mut states = own.states.clone();
-        states.dedup_by(|next, kept| is_open(next.1) && is_open(kept.1));
-        let state = |time: Time| {
-            let (past, later) = states.split_at(states.partition_point(|it| it.0 <= time));
-            match past.last() {
-                Some((since, state)) if is_open(*state) => {
-                    let length = later.first().map_or(history.now, |it| it.0).since(*since);
-                    (Class::Undecided, split(&words.open_for(&length_label(length))))
+    let each =
+        history.transactions.iter().zip(ids).zip(0..).take(most).map(|((own, id), number)| {
+            let mut producers = frame.names.schedule.producers.iter();
+            let producer = producers.position(|it| it.config.transactional_id == Some(number));
+            let producer = producer.unwrap_or(frame.names.schedule.producers.len());
+            let is_open =
+                |state| matches!(state, TransactionState::Ongoing | TransactionState::Prepare(_));
+            let mut states = own.states.clone();
+            states.dedup_by(|next, kept| is_open(next.1) && is_open(kept.1));
+            let state = |time: Time| {
+                let (past, later) = states.split_at(states.partition_point(|it| it.0 <= time));
+                match past.last() {
+                    Some((since, state)) if is_open(*state) => {
+                        let length = later.first().map_or(history.now, |it| it.0).since(*since);
+                        Some((Class::Undecided, Transaction::OpenFor(length)))
+                    }
+                    Some((_, TransactionState::Complete(decision))) => {
+                        Some((Class::Track, Transaction::Complete(*decision)))
+                    }
+                    _ => None,
                 }
-                Some((_, TransactionState::Complete(Decision::Commit))) => {
-                    (Class::Track, split(words.ends_committed))
-                }
-                Some((_, TransactionState::Complete(_))) => {
-                    (Class::Track, split(words.ends_aborted))
-                }
-                _ => (Class::Track, Vec::new()),
-            }
-        };
-        let spans = frame.thinned(&cut(frame.window(), states.iter().map(|it| it.0).collect()));
-        let bands = spans.into_iter().map(|(span, single)| {
-            let (class, texts) = if single.is_some() {
-                state(span.0)
-            } else {
-                (Class::Track, split(words.many_transactions))
             };
-            Band::new(span, class, texts)
+            let spans = frame.thinned(&cut(frame.window(), states.iter().map(|it| it.0).collect()));
+            let bands = spans.into_iter().filter_map(|(span, single)| {
+                if single.is_none() {
+                    return Some(Band::new(span, Class::Track, words.many_transactions_wordings()));
+                }
+                let (class, state) = state(span.0)?;
+                Some(Band::new(
+                    span,
+                    class,
+                    frame.claim(span, OfProducer::Transaction(state).of(producer)),
+                ))
+            });
+            Lane::new(PanelKind::Groups, None, id.clone().into(), bands.collect())
         });
-        let bands = bands.filter(|band| !band.texts.is_empty()).collect();
-        Lane::new(PanelKind::Groups, None, vec![id.clone()], bands)
-    });
     let hidden = history.transactions.len().saturating_sub(most);
-    let remarks = Vec::from_iter((hidden > 0).then(|| words.groups_more(&hidden.to_string())));
+    let remarks = Wordings::from_iter((hidden > 0).then(|| words.groups_more(&hidden.to_string())));
     titled(Title { text: words.transactions_title, remarks, ..Title::default() }, each.collect())
 }

@@ -1,18 +1,19 @@
 //! A lane for each replica of a partition, and the ISR's members over time.
 
 use super::segments::{self, Segment};
-use crate::charts::model::{
-    Band, Isr, Lane, Members, Plot, Subject, Texts, bands, covers, cut, edges, split,
-};
+use crate::charts::model::{Band, Isr, Lane, Plot, Shown, Subject, bands, covers, cut, edges};
+use crate::claims::{Assignment, Members, OfReplica};
 use crate::frame::Frame;
+use crate::links::is_isolated;
 use crate::names::Names;
 use crate::options::PanelKind;
 use crate::shapes::Class;
-use crate::words::{band_names, listed};
+use crate::words::listed;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::Action;
 use highwater_sim::ledger::Interval;
 use highwater_sim::schedule::{Endpoint, LinkSpec};
+use highwater_words::Wordings;
 
 pub(super) fn lanes(frame: &Frame, subject: &Subject) -> Vec<Lane> {
     let (partition, unknown) = (subject.partition, unknown(frame, subject));
@@ -26,12 +27,16 @@ pub(super) fn lanes(frame: &Frame, subject: &Subject) -> Vec<Lane> {
             segments.get(segments.partition_point(|it| it.to <= time)).filter(|it| it.from <= time)
         };
         let own = segments.iter().flat_map(|it| [it.from, it.to]).chain(times.iter().copied());
-        let mut bands = bands(subject.window, own.collect(), &|time| match at(time) {
-            _ if covers(unknown, time) => (Class::Track, split(frame.words.unknown)),
+        let shown = |time| match at(time) {
+            _ if covers(unknown, time) => Shown::Words(Class::Track, frame.words.unknown.into()),
             Some(segment) => state(frame, subject, (broker, time), *segment, &links),
-            None => (Class::Track, Vec::new()),
-        });
-        for band in bands.iter_mut().filter(|band| band.class == Class::Leader) {
+            None => Shown::Nothing,
+        };
+        let mut bands =
+            bands(subject.window, own.collect(), &shown, &|span, it| subject.claim(span, it));
+        for band in
+            bands.iter_mut().filter(|band| matches!(band.class, Class::Leader | Class::CutLeader))
+        {
             let [first, last] = [band.span.0, Time(band.span.1.0 - 1)].map(|time| at(time)?.epoch);
             let Some((first, last)) = first.zip(last) else { continue };
             let epochs =
@@ -54,41 +59,40 @@ fn state(
     (broker, time): (NodeId, Time),
     segment: Segment,
     links: &[LinkChange],
-) -> (Class, Texts) {
+) -> Shown {
     use Class::*;
-    let (words, class) = (frame.words, segment.class);
-    let mut texts = segments::texts(frame, Segment { epoch: None, ..segment });
-    let Some((.., change)) = subject.partition.change_at(time) else {
-        return (class, texts);
-    };
-    let now = &change.registration;
-    let mut deposed = subject.own_account().into_iter().flat_map(|it| &it.deposed);
-    let is_deposed = deposed.any(|(own, span)| *own == broker && covers(&[*span], time));
-    let is_cut_from = |leader| {
-        [(broker, leader), (leader, broker)]
-            .into_iter()
-            .any(|way| is_cut(subject.names, links, way, time))
-    };
-    match class {
-        InSync | OutOfSync | CatchingUp | Fenced | Unregistered if is_deposed => {
-            return (Deposed, band_names(words, Deposed, ""));
+    match segment.class {
+        Mixed => {
+            return Shown::Words(Mixed, frame.words.mixed_wordings(&segment.changes.to_string()));
         }
-        InSync if now.leader.is_some_and(is_cut_from) => {
-            return (CutInSync, band_names(words, CutInSync, ""));
+        // Logs don't say why a process wrote nothing.
+        class @ (Paused | PausedInSync | PausedLeader) if frame.observed.is_some() => {
+            return Shown::Words(class, frame.words.silent.into());
         }
-        InSync => texts = split(words.lane_in_sync),
-        OutOfSync => texts.push(words.lane_out.to_owned()),
         _ => {}
     }
-    let remarks = [
-        (&now.elr, words.lane_eligible),
-        (&now.adding_replicas, words.lane_adding),
-        (&now.removing_replicas, words.lane_removing),
-    ];
-    if let Some((_, remark)) = remarks.iter().find(|it| class != Mixed && it.0.contains(&broker)) {
-        texts.insert(0, listed(words, &texts[0], remark));
-    }
-    (class, texts)
+    let now = subject.partition.change_at(time).map(|(.., change)| &*change.registration);
+    let mut deposed = subject.own_account().into_iter().flat_map(|it| &it.deposed);
+    let is_deposed = deposed.any(|(own, span)| *own == broker && covers(&[*span], time));
+    let are_apart = |one, other| {
+        [(one, other), (other, one)].into_iter().any(|way| is_cut(subject.names, links, way, time))
+    };
+    let leader = now.and_then(|now| Some((now.leader?, &now.replicas[..])));
+    let controller = subject.names.schedule.controller;
+    let is_leader_isolated =
+        !links.is_empty() && leader.is_some_and(|it| is_isolated(it, controller, &are_apart));
+    let class = match segment.class {
+        InSync | OutOfSync | CatchingUp | Fenced | Unregistered if is_deposed => Deposed,
+        Leader if is_leader_isolated => CutLeader,
+        InSync if !is_leader_isolated && leader.is_some_and(|it| are_apart(broker, it.0)) => {
+            CutInSync
+        }
+        class => class,
+    };
+    let is_plain = class == segment.class;
+    let assignment = now.and_then(|now| Assignment::of(broker, now)).filter(|_| is_plain);
+    let value = OfReplica::Lane(class, segment.holdup.filter(|_| is_plain), assignment);
+    Shown::Claim(class, value.of(broker))
 }
 
 /// When which links were cut (true) or healed.
@@ -124,10 +128,10 @@ fn is_cut(names: Names, changes: &[LinkChange], (from, to): (NodeId, NodeId), ti
 }
 
 /// `broker 1`, `4 and 5`, `×12`.
-pub(super) fn names(frame: &Frame, ids: &[u16]) -> Texts {
+pub(super) fn names(frame: &Frame, ids: &[u16]) -> Wordings {
     let (words, ids) = (frame.words, Vec::from_iter(ids.iter().map(u16::to_string)));
     let count = ids.len().to_string();
-    let mut names = vec![words.named_brokers(&ids.join(", "), &count)];
+    let mut names = Wordings::from(words.named_brokers(&ids.join(", "), &count));
     if let [one, other] = &ids[..] {
         names.push(highwater_words::texts(frame.options.language).why.and(one, other));
     }
@@ -168,13 +172,18 @@ pub(super) fn dips_briefly(frame: &Frame) -> bool {
 }
 
 /// A row for each plot's ISR, or one for both if they look the same.
-pub(in crate::charts) fn isrs(frame: &Frame, plots: &[&Plot], is_plotted: bool) -> Vec<Isr> {
+pub(in crate::charts) fn isrs<'a>(
+    frame: &Frame,
+    plots: &[&Plot<'a>],
+    is_plotted: bool,
+) -> Vec<Isr<'a>> {
     let sizes = plots
         .iter()
         .map(|it| it.subject.partition)
         .map(|it| it.isr_size.highest().max(it.min_insync_replicas.highest()));
     let most = is_plotted.then_some(sizes.fold(1, i64::max));
-    let isr = |Plot { subject, .. }: &&Plot| Isr {
+    let isr = |Plot { subject, .. }: &&Plot<'a>| Isr {
+        subject: subject.clone(),
         names: subject.headings.clone(),
         steps: steps(frame, subject),
         most,

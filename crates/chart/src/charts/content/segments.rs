@@ -1,11 +1,11 @@
 //! The states that a replica goes through, and what they are called.
 
+use crate::claims::OfReplica;
 use crate::frame::Frame;
 use crate::shapes::Class;
-use crate::words::{band_names, listed};
-use highwater_protocol::{Event, LeaderEpoch, Time};
+
+use highwater_protocol::{Event, LeaderEpoch, NodeId, PartitionId, Time};
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};
-use highwater_words::bytes;
 
 /// A stretch of time in which a replica's row looks the same.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -190,33 +190,19 @@ fn similar(a: &Segment, b: &Segment) -> bool {
     a.class == b.class && a.epoch == b.epoch
 }
 
-/// What a segment is called, the longest first.
-pub(crate) fn texts(frame: &Frame, segment: Segment) -> Vec<String> {
-    let words = frame.words;
-    let is_paused =
-        matches!(segment.class, Class::Paused | Class::PausedInSync | Class::PausedLeader);
-    if is_paused && frame.observed.is_some() {
-        return words.silent.split('|').map(str::to_owned).collect();
+/// What a broker's segment is called, with a leader's epoch.
+pub(crate) fn name(frame: &Frame, (id, broker): (PartitionId, NodeId), segment: Segment) -> String {
+    let Segment { from, to, class, holdup, .. } = segment;
+    if class == Class::Mixed {
+        return frame.words.mixed(&segment.changes.to_string());
     }
-    let named = band_names(words, segment.class, &segment.changes.to_string());
-    if let Some(event) = segment.holdup.filter(|_| segment.class != Class::Mixed) {
-        let reason = match event {
-            Event::RecoveryStarted { bytes: size } => words.recovers(&bytes(size)),
-            Event::Throttled { rate, .. } => words.throttled(&bytes(rate)),
-            _ => words.disk_full.to_owned(),
-        };
-        let reasons: Vec<String> = reason.split('|').map(str::to_owned).collect();
-        // A throttled replica may never catch up, and a full disk isn't broken.
-        if matches!(segment.class, Class::CatchingUp | Class::Offline) {
-            return reasons;
-        }
-        let both = named.iter().map(|name| listed(words, name, &reasons[0])).collect();
-        return [both, reasons, named].concat();
-    }
-    match (segment.class, segment.epoch, &named[..]) {
-        (Class::Leader, Some(epoch), [name]) => {
-            vec![listed(words, name, words.epoch(&epoch.to_string())), name.clone()]
-        }
-        _ => named,
+    let state = match holdup {
+        Some(_) => OfReplica::Lane(class, holdup, None),
+        None => OfReplica::State(class),
+    };
+    let name = frame.labeler.label(id, (from, to), state.of(broker)).longest().to_owned();
+    match segment.epoch.filter(|_| class == Class::Leader) {
+        Some(epoch) => frame.words.listed(&name, &frame.words.epoch(&epoch.to_string())),
+        None => name,
     }
 }

@@ -35,46 +35,106 @@ pub(crate) fn draw_until(frame: &mut Frame, row: Rect, limit: f64) {
         });
     }
     let ticks = Vec::from_iter(all.iter().map(|it| axis.x_of(it.actions[0].0)));
-    let room_after =
-        |i: usize| ticks.get(i + 1).map_or(limit, |next| next - HALF) - ticks[i] - INDENT;
+    let causes = name_causes(&all, &ticks, limit);
+    let is_covered = |x: f64| causes.iter().flatten().any(|it| it.edges.0 < x && x < it.edges.1);
+    // A name ends before the next tick, and before a cause's name.
+    let room_after = |i: usize| {
+        let later = causes[i + 1..].iter().flatten().map(|it| it.edges.0 - INDENT);
+        later.fold(ticks.get(i + 1).map_or(limit, |next| next - HALF), f64::min) - ticks[i] - INDENT
+    };
     let is_cramped = |(i, own): (usize, &Fault)| {
         own.is_harmful && fitting(&own.texts, Class::FaultLabel, room_after(i)).is_none()
     };
     let cramped = Vec::from_iter(all.iter().enumerate().map(is_cramped));
-    let (mut free, mut last_verb) = (0.0, String::new());
-    for (i, Fault { actions, is_harmful, texts, verb, target, note }) in all.into_iter().enumerate()
-    {
-        let (line, class) = match is_harmful {
-            true => (Class::FaultLine, Class::FaultLabel),
-            false => (Class::ActionLine, Class::ActionLabel),
-        };
+    let (mut free, mut last_verb) = (0.0_f64, String::new());
+    for (i, fault) in all.into_iter().enumerate() {
+        let (x, is_covered) = (ticks[i], is_covered(ticks[i]));
         // After "crash 1", "2" says more than "crash".
-        let (x, short) = (ticks[i], [if verb == last_verb { target } else { verb.clone() }]);
-        frame.noted(line, Shape::Line(vec![(x, row.y + 1.0), (x, row.bottom())]), note.clone());
+        let short = [if fault.verb == last_verb { &fault.target } else { &fault.verb }.clone()];
         let after = (Anchor::Start, room_after(i));
         // Further from the name before it than from its own tick.
         let before = (Anchor::End, x - free - 2.5 * INDENT);
         // A fault with no room after its tick needs that before it.
         let [one, other] =
             if cramped.get(i + 1) == Some(&true) { [before, after] } else { [after, before] };
-        let places = [(&texts[..], one), (&texts, other), (&short, one), (&short, other)];
-        let name = places.into_iter().find_map(|(texts, (anchor, room))| {
-            Some((fitting(texts, class, room)?.clone(), anchor))
+        let places =
+            [(&fault.texts[..], one), (&fault.texts, other), (&short, one), (&short, other)];
+        let own = places.into_iter().filter(|_| !is_covered).find_map(|(texts, (anchor, room))| {
+            Some(Name::new(fitting(texts, classes(&fault).1, room)?, x, anchor))
         });
-        last_verb = if name.is_some() { verb } else { String::new() };
-        let (mut left, mut right) = (x - HALF, x + HALF);
-        if let Some((text, anchor)) = name {
-            let (side, edge) =
-                if anchor == Anchor::Start { (1.0, &mut right) } else { (-1.0, &mut left) };
-            *edge = x + side * (INDENT + class.width_of(&text));
-            frame.noted(
-                class,
-                Shape::Text { x: x + side * INDENT, y: row.y + 12.0, anchor, text },
-                note,
-            );
-        }
-        let rect = Rect::from_edges(left, row.y, right, row.bottom());
-        frame.overlay.faults.push(FaultName { rect, text: texts[0].clone(), actions });
-        free = right;
+        let name = causes[i].clone().or(own);
+        last_verb = if name.is_some() { fault.verb.clone() } else { String::new() };
+        free = free.max(name.as_ref().map_or(0.0, |name| name.edges.1)).max(x + HALF);
+        // Below a cause's name, only the foot of a tick is left.
+        let top = if is_covered { row.bottom() - 3.0 } else { row.y + 1.0 };
+        draw_fault(frame, fault, name, (x, top), row);
     }
+}
+
+#[derive(Clone)]
+struct Name {
+    text: String,
+    anchor: Anchor,
+    /// From its tick to its far end, the left one first.
+    edges: (f64, f64),
+}
+
+impl Name {
+    fn new(text: &str, tick: f64, anchor: Anchor) -> Name {
+        let width = INDENT + Class::FaultLabel.width_of(text);
+        let edges =
+            if anchor == Anchor::Start { (tick, tick + width) } else { (tick - width, tick) };
+        Name { text: text.to_owned(), anchor, edges }
+    }
+}
+
+/// The causes of the verdict's harm get their names first, if need be over the ticks of others.
+fn name_causes(all: &[Fault], ticks: &[f64], limit: f64) -> Vec<Option<Name>> {
+    let mut names: Vec<Option<Name>> = vec![None; all.len()];
+    for (i, fault) in all.iter().enumerate().filter(|(_, fault)| fault.is_cause) {
+        let covers = |name: &Name, other: usize| {
+            other != i && name.edges.0 - HALF < ticks[other] && ticks[other] < name.edges.1 + HALF
+        };
+        let is_free = |name: &Name| {
+            let (left, right) = name.edges;
+            let mut named = names.iter().flatten();
+            0.0 <= left
+                && right <= limit
+                && named.all(|it| right + INDENT < it.edges.0 || it.edges.1 + INDENT < left)
+                && !(0..all.len()).any(|other| all[other].is_cause && covers(name, other))
+        };
+        let each = fault.texts.iter().flat_map(|text| {
+            [Anchor::Start, Anchor::End].map(|anchor| Name::new(text, ticks[i], anchor))
+        });
+        let covered = |name: &Name| (0..all.len()).filter(|other| covers(name, *other)).count();
+        names[i] = each.filter(is_free).min_by_key(covered);
+    }
+    names
+}
+
+/// Of its tick and of its name.
+fn classes(fault: &Fault) -> (Class, Class) {
+    match fault.is_harmful {
+        true => (Class::FaultLine, Class::FaultLabel),
+        false => (Class::ActionLine, Class::ActionLabel),
+    }
+}
+
+fn draw_fault(
+    frame: &mut Frame,
+    fault: Fault,
+    name: Option<Name>,
+    (x, top): (f64, f64),
+    row: Rect,
+) {
+    let (line, class) = classes(&fault);
+    frame.noted(line, Shape::Line(vec![(x, top), (x, row.bottom())]), fault.note.clone());
+    let (mut left, mut right) = (x - HALF, x + HALF);
+    if let Some(Name { text, anchor, edges }) = name {
+        (left, right) = (left.min(edges.0), right.max(edges.1));
+        let x = if anchor == Anchor::Start { x + INDENT } else { x - INDENT };
+        frame.noted(class, Shape::Text { x, y: row.y + 12.0, anchor, text }, fault.note);
+    }
+    let (rect, text) = (Rect::from_edges(left, row.y, right, row.bottom()), fault.texts[0].clone());
+    frame.overlay.faults.push(FaultName { rect, text, actions: fault.actions });
 }

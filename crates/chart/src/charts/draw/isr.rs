@@ -1,14 +1,18 @@
 //! The row "ISR": its members, and above them a step plot of their number if there are no lanes.
 
-use super::{baseline, titles};
-use crate::charts::model::{Isr, Members, Texts, overlap, split};
+use super::{baseline, fitting, titles};
+use crate::charts::model::{Isr, overlap};
+use crate::claims::{Members, OfLog};
 use crate::frame::Frame;
 use crate::look::LANE_TIGHT;
 use crate::scale::ValueScale;
-use crate::shapes::{Class, Rect, Shape};
+use crate::shapes::{Anchor, Class, Rect, Shape};
+use crate::terms::Term;
 use crate::words::says;
-use highwater_protocol::NodeId;
-use highwater_words::{ChartTexts, count};
+use highwater_sim::ledger::Interval;
+use std::cmp::Reverse;
+
+use highwater_words::count;
 
 pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
     let row = Rect { y: rect.bottom() - LANE_TIGHT, height: LANE_TIGHT - 1.0, ..rect };
@@ -24,10 +28,11 @@ pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
     } else {
         frame.write_in_gutter(
             Class::IsrLabel,
-            &[&isr.names[..], &split("ISR")].concat(),
+            &isr.names.clone().or("ISR"),
             baseline(rect) - if isr.most.is_some() { 4.0 } else { 0.0 },
         );
     }
+    frame.overlay.terms.push((Term::Isr, Rect::from_edges(0.0, rect.y, rect.x, rect.bottom())));
     if let Some(most) = isr.most {
         plot(
             frame,
@@ -35,23 +40,30 @@ pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
             ValueScale { low: 0.0, high: most as f64, bottom: row.y, top: rect.y + 2.0 },
         );
     }
+    members(frame, isr, row);
+}
+
+fn members(frame: &mut Frame, isr: &Isr, row: Rect) {
     let (mut last_tick, mut last_short) = (f64::MIN, f64::MIN);
+    let taken = name_smallest(frame, isr, row).unwrap_or_default();
     for (span, index) in frame.thinned(&Vec::from_iter(isr.steps.iter().map(|it| it.0))) {
-        let (own, words) = (frame.stretch(row, span, 1.0), frame.words);
+        let (mut own, words) = (frame.stretch(row, span, 1.0), frame.words);
         let mut within = isr.steps.iter().filter(|it| overlap(it.0, span)).flat_map(|it| &it.1);
         let (class, texts) = match index.map(|index| &isr.steps[index].1) {
-            Some(Some(members)) => named(words, members),
-            Some(None) => (Class::Caption, split(words.unknown)),
-            None if within.any(|it| named(words, it).0 == Class::BelowMinLabel) => {
-                (Class::BelowMinLabel, split(words.often_short))
+            Some(Some(members)) => {
+                (label_class(members), isr.subject.claim(span, OfLog::Isr(members.clone())))
             }
-            None => (Class::IsrLabel, split(words.many_changes)),
+            Some(None) => (Class::Caption, words.unknown.into()),
+            None if within.any(Members::is_short) => {
+                (Class::BelowMinLabel, words.often_short.into())
+            }
+            None => (Class::IsrLabel, words.many_changes.into()),
         };
         let note = frame.during(says(frame.words, "ISR", &texts[0]), span.0, span.1);
         if class == Class::BelowMinLabel && own.right() >= last_short + 1.0 {
             frame.noted(Class::BelowMin, Shape::Rect(own), note);
             last_short = own.right();
-        } else if own.x >= last_tick + 2.0 {
+        } else if own.x >= last_tick + 2.0 && !(taken.x..taken.right()).contains(&(own.x + 0.5)) {
             frame.noted(
                 Class::Stem,
                 Shape::Line(vec![(own.x + 0.5, own.y), (own.x + 0.5, own.bottom())]),
@@ -59,28 +71,47 @@ pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
             );
             last_tick = own.x;
         }
-        frame.write_on(class, &texts, own);
+        if own.overlaps(&taken) {
+            let (before, after) = (taken.x - own.x, own.right() - taken.right());
+            (own.x, own.width) =
+                if before > after { (own.x, before) } else { (taken.right(), after) };
+        }
+        let sign = (class == Class::BelowMinLabel && own.width < 30.0).then(|| "×".to_owned());
+        frame.write_on(class, &texts.iter().cloned().chain(sign).collect::<Vec<_>>(), own);
     }
 }
 
-fn named(words: &ChartTexts, members: &Members) -> (Class, Texts) {
-    let list =
-        format!("[{}]", Vec::from_iter(members.brokers.iter().map(NodeId::to_string)).join(","));
-    let size = members.brokers.len();
-    let troubles = match members.minimum.filter(|minimum| (size as i64) < *minimum) {
-        _ if !members.has_leader => split(words.no_leader),
-        Some(minimum) => split(&words.below_minimum(&count(minimum))),
-        None => return (Class::IsrLabel, vec![list, words.brokers(&count(size))]),
-    };
-    let mut texts =
-        Vec::from_iter(troubles.iter().filter(|_| size > 0).map(|it| format!("{list} {it}")));
-    texts.extend(troubles.into_iter().filter(|_| !members.has_leader));
-    texts.extend(if size > 0 {
-        vec![list]
-    } else {
-        vec![words.desc_none.to_owned(), "×".to_owned()]
-    });
-    (Class::BelowMinLabel, texts)
+/// The smallest ISR is named first. Where its time is too short for that, its label stands beside
+/// it and says how long it lasted. Returns the place of such a label.
+fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<Rect> {
+    let known = || isr.steps.iter().filter_map(|(span, members)| Some((*span, members.as_ref()?)));
+    let rank =
+        |(span, own): &(Interval, &Members)| (own.brokers.len(), Reverse(span.1.since(span.0)));
+    let (span, smallest) = known().min_by_key(rank)?;
+    let (class, own) = (label_class(smallest), frame.stretch(row, span, 1.0));
+    let usual = isr.subject.claim(span, OfLog::Isr(smallest.clone()));
+    let is_named =
+        fitting(&usual, class, own.width - 2.0).is_some_and(|text| text.starts_with('['));
+    if is_named
+        || smallest.brokers.is_empty() && own.width > 40.0
+        || known().all(|it| it.1.brokers.len() == smallest.brokers.len())
+    {
+        return None;
+    }
+    let texts = isr.subject.claim(span, OfLog::BriefIsr(smallest.clone()));
+    let (before, after) = (own.x - row.x, row.right() - own.right());
+    let text = fitting(&texts, class, (row.width / 3.0).max(96.0).min(before.max(after) - 8.0))?;
+    let width = class.width_of(text) + 8.0;
+    let x = if after >= width { own.right() + 1.0 } else { own.x - width };
+    frame.text(class, x + 3.0, baseline(row), Anchor::Start, text);
+    if !smallest.is_short() {
+        frame.picture.push(Class::Mixed, Shape::Rect(own));
+    }
+    Some(Rect { x, width, ..row })
+}
+
+fn label_class(members: &Members) -> Class {
+    if members.is_short() { Class::BelowMinLabel } else { Class::IsrLabel }
 }
 
 fn plot(frame: &mut Frame, isr: &Isr, scale: ValueScale) {

@@ -13,7 +13,7 @@ use crate::words::says;
 const PAD: f64 = 3.0;
 
 pub(super) struct Labels {
-    plot: Rect,
+    pub plot: Rect,
     pub lines: Vec<Points>,
     marks: Vec<Rect>,
     pub taken: Vec<Rect>,
@@ -49,7 +49,7 @@ impl Labels {
         Rect { x: x.min(self.plot.right() - width - 1.0).max(self.plot.x), y, width, height: LINE }
     }
 
-    fn is_free(&self, place: &Rect) -> bool {
+    pub fn is_free(&self, place: &Rect) -> bool {
         self.plot.contains(place)
             && !self.taken.iter().chain(&self.marks).any(|it| it.overlaps(place))
             && !self.lines.iter().any(|line| crosses(line, place))
@@ -68,7 +68,7 @@ impl Labels {
         })
     }
 
-    fn write(&mut self, frame: &mut Frame, class: Class, text: &str, place: Rect) {
+    pub fn write(&mut self, frame: &mut Frame, class: Class, text: &str, place: Rect) {
         frame.text(class, place.x + place.width / 2.0, place.y + 12.5, Anchor::Middle, text);
         self.taken.push(place);
     }
@@ -76,7 +76,7 @@ impl Labels {
     /// Only the first gap's label may be wider than the gap. Returns whether it has one.
     pub fn of_gap(&mut self, frame: &mut Frame, gap: &Gap, is_first: bool) -> bool {
         let own = frame.stretch(self.plot, gap.span, 0.0);
-        let class = if gap.is_point { Class::HarmLabel } else { Class::WarningLabel };
+        let class = if gap.is_point && is_first { Class::HarmLabel } else { Class::WarningLabel };
         let places = |width: f64| {
             let mut starts = vec![own.x + (own.width - width) / 2.0, own.x, own.right() - width];
             starts.retain(|_| is_first || width <= own.width);
@@ -111,7 +111,7 @@ impl Labels {
         let (class, before, mut texts) = (text_class(marks), self.marks.len(), marks.texts.clone());
         self.marks.extend(boxes);
         if boxes.len() > 1 && texts.len() == 1 {
-            texts.insert(0, frame.words.mark_in_all(&texts[0]));
+            texts.insert(0, frame.words.mark_in_all(&marks.texts[0]));
         }
         let places = |width: f64| {
             let (end, middle) =
@@ -150,17 +150,14 @@ impl Labels {
         Some(note)
     }
 
-    /// Names a follower's line near its end. Returns whether there is room for both.
+    /// Names a follower's line near its end, within its span. Returns whether there is room for both.
     pub fn of_stray(&mut self, frame: &mut Frame, names: &[String], line: &Points) -> bool {
         let x = line[line.len() - 1].0 - 2.0 * PAD;
         let Some((_, y)) = line.iter().rfind(|point| point.0 <= x).copied() else { return false };
         self.lines.push(line.clone());
         let places = |width: f64| {
-            vec![
-                self.at(x - width, y + 2.0, width),
-                self.at(x - width, y - LINE - 2.0, width),
-                self.at(x + 3.0 * PAD, y - LINE, width),
-            ]
+            let rows = [y + 2.0, y - LINE - 2.0].into_iter().filter(|_| line[0].0 <= x - width);
+            Vec::from_iter(rows.map(|y| self.at(x - width, y, width)))
         };
         let is_clear = !self.taken.iter().any(|label| crosses(line, label));
         let found = self.choose(names, Class::CutLabel, &places).filter(|_| is_clear);
@@ -169,6 +166,26 @@ impl Labels {
             None => _ = self.lines.pop(),
         }
         found.is_some()
+    }
+
+    /// Says beside a step down of the high watermark why it fell.
+    pub fn of_fall(&mut self, frame: &mut Frame, texts: &[String], step: Rect) {
+        let places = |width: f64| {
+            let (before, after) = (step.x - width - 1.0, step.right() + 1.0);
+            let (above, below) = (step.y - LINE - 2.0, step.bottom() + 2.0);
+            let sides = [
+                (after, below),
+                (before, below),
+                (after, step.y),
+                (before, step.bottom() - LINE),
+                (before, above),
+                (after, above),
+            ];
+            Vec::from_iter(sides.map(|(x, y)| self.at(x, y, width)))
+        };
+        if let Some((text, place)) = self.choose(texts, Class::Caption, &places) {
+            self.write(frame, Class::Caption, text, place);
+        }
     }
 
     /// Names signs on one of their sides.

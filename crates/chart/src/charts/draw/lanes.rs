@@ -1,7 +1,8 @@
 //! A lane: its name, and a band with a word for each state.
 
 use super::baseline;
-use crate::charts::model::{Band, Lane, Summary, split};
+use crate::charts::model::{Band, Lane, Summary};
+use crate::claims::OfPartitions;
 use crate::frame::Frame;
 use crate::look::LOSS;
 use crate::options::PanelKind;
@@ -40,9 +41,11 @@ pub(super) fn draw(frame: &mut Frame, lane: &Lane, row: Rect) {
             .push(Class::ChosenRow, Shape::Rect(Rect { x: row.x - 4.0, width: 2.0, ..row }));
     }
     draw_bands(frame, lane, row, is_named, &losses);
-    let lost = |records: u64| frame.words.mark_lost(&count(records));
-    let all = Vec::from_iter(losses.iter().map(|it| it.1).reduce(|a, b| a + b).map(lost));
-    frame.write_in_margin(Class::BelowMinLabel, &all, baseline(row));
+    let members = lane.summary.as_ref().map_or(&[][..], |summary| &summary.members);
+    if let Some(all) = losses.iter().map(|it| it.1).reduce(|a, b| a + b) {
+        let texts = frame.claim((from, to), OfPartitions::Lost(all).of(members));
+        frame.write_in_margin(Class::BelowMinLabel, &texts, baseline(row));
+    }
     for (rect, records) in losses {
         frame.noted(Class::LossDisk, Shape::Rect(rect), frame.words.mark_lost(&count(records)));
     }
@@ -54,7 +57,7 @@ fn draw_bands(frame: &mut Frame, lane: &Lane, row: Rect, is_named: bool, losses:
         lane.ids.first().filter(|_| lane.kind == PanelKind::Replicas).map(|id| NodeId(*id));
     let mut free = row.x;
     for (span, index) in frame.thinned(&Vec::from_iter(lane.bands.iter().map(|it| it.span))) {
-        let many = Band::new(span, Class::Mixed, split(frame.words.many_changes));
+        let many = Band::new(span, Class::Mixed, frame.words.many_changes.into());
         let band = index.map_or(&many, |index| &lane.bands[index]);
         // Most rebalances take less than a pixel, and must be seen all the same.
         let own =
@@ -80,7 +83,7 @@ fn draw_bands(frame: &mut Frame, lane: &Lane, row: Rect, is_named: bool, losses:
         }
         let (class, mut texts) = (label_class(band.class), band.texts.clone());
         if !is_named {
-            texts.insert(0, says(frame.words, &lane.names[0], &texts[0]));
+            texts.insert(0, says(frame.words, &lane.names[0], &band.texts[0]));
         }
         // Trouble that has no room for a word still has more than a colour.
         match class {
@@ -99,8 +102,8 @@ fn label_class(band: Class) -> Class {
         Leader => OnLeader,
         InSync | ActiveController | Coordinator | Healthy | HeatPreferred | LeaderCount
         | Rebalance | Mixed => OnTint,
-        DownLeader | DownInSync | Offline | Deposed | NoController | NoCoordinator | NoLeader
-        | HeatNone | MemberAway => RefusedLabel,
+        DownLeader | DownInSync | Offline | Deposed | CutLeader | NoController | NoCoordinator
+        | NoLeader | HeatNone | MemberAway => RefusedLabel,
         PausedLeader | PausedInSync | StartingInSync | CutInSync | Stalled | ProducerWaits
         | CoordinatorStalled | Undecided => WaitingLabel,
         Member => GroupLabel,

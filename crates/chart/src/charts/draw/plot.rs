@@ -1,16 +1,18 @@
 //! A plot of offsets: gaps, grid, marks and lines, in this order, and the names in its margin.
 
 use super::labels::Labels;
-use super::titles::{in_order, name_class, nameable};
+use super::phases;
+use super::titles::{in_order, name_class, nameable, total_in_title};
 use crate::account::Records;
-use crate::charts::model::{Line, Marks, Piece, Plot};
+use crate::charts::model::{Line, Marks, Piece, Plot, overlap};
 use crate::columns::step_points;
 use crate::frame::Frame;
 use crate::look::{LINE, LOSS};
 use crate::pyramid::SeriesKey;
 use crate::scale::ValueScale;
-use crate::shapes::{Class, Rect, Shape};
-use highwater_protocol::Time;
+use crate::shapes::{Class, Glyph, Rect, Shape};
+use crate::words::says;
+use highwater_protocol::{Time, order};
 
 pub(super) type Points = Vec<(f64, f64)>;
 
@@ -48,13 +50,10 @@ pub(super) fn draw(frame: &mut Frame, plot: &Plot, rect: Rect, all: &[Plot], is_
     let start = canvas.frame.picture.items.len();
     let (point, others) = plot.marks.split_at(plot.marks.iter().filter(|it| it.is_point).count());
     point.iter().for_each(|marks| canvas.mark(marks, &mut labels));
-    // The first gap's label says what all of them are.
-    let has_gaps = plot.gaps.first().is_some_and(|gap| labels.of_gap(canvas.frame, gap, true));
-    for gap in plot.gaps.iter().skip(1).filter(|_| has_gaps) {
-        labels.of_gap(canvas.frame, gap, false);
-    }
+    let has_gaps = canvas.label_gaps(&mut labels, is_low);
     let most = if rect.height >= ROOMY { 3 } else { 2 };
     others.iter().take(most - point.len()).for_each(|marks| canvas.mark(marks, &mut labels));
+    canvas.falls(&mut labels);
     for stray in plot.strays.iter().filter(|_| rect.height >= ROOMY && all.len() == 1) {
         let paths = canvas.paths(stray);
         if paths.first().is_some_and(|path| labels.of_stray(canvas.frame, &stray.names, path)) {
@@ -88,7 +87,9 @@ fn scale(frame: &mut Frame, all: &[Plot], rect: Rect) -> ValueScale {
     let low = ValueScale::around(low, high, 0.0, 1.0).low;
     let (bottom, mut top) = (rect.bottom(), rect.y + 5.0);
     for plot in all {
-        let half = |texts: &[String]| Class::LostLabel.width_of(&texts[0]) / 2.0 + 6.0;
+        let half = |texts: &[String]| {
+            texts.first().map_or(0.0, |it| Class::LostLabel.width_of(it)) / 2.0 + 6.0
+        };
         let gaps = plot.gaps.iter().take(1).map(|it| {
             let middle = (axis.x_clamped(it.span.0) + axis.x_clamped(it.span.1)) / 2.0;
             (middle.max(axis.x0 + half(&it.texts)) + half(&it.texts), None)
@@ -175,20 +176,99 @@ impl Canvas<'_, '_> {
         paths
     }
 
+    /// Returns whether the gaps are named. The title or the first gap's label says what they are.
+    fn label_gaps(&mut self, labels: &mut Labels, is_low: bool) -> bool {
+        let plot = self.plot;
+        let has_total = !is_low && total_in_title(self.frame, &plot.total).is_some();
+        let Some(first) = plot.gaps.first() else { return false };
+        if !has_total && !labels.of_gap(self.frame, first, true) {
+            return false;
+        }
+        for (index, gap) in plot.gaps.iter().enumerate() {
+            let is_titled = has_total && (gap.is_point || !gap.phases.is_empty());
+            let is_labelled = match index {
+                _ if is_titled && !gap.phases.is_empty() => false,
+                0 if !has_total => true,
+                _ => labels.of_gap(self.frame, gap, false),
+            };
+            for phase in &gap.phases {
+                phases::label(self.frame, labels, phase, !is_labelled || gap.phases.len() > 1);
+            }
+        }
+        true
+    }
+
     fn shade_gaps(&mut self) {
         let mut drawn: Vec<Rect> = Vec::new();
         for gap in &self.plot.gaps {
             let own = self.frame.stretch(self.rect, gap.span, 3.0);
-            if !drawn.iter().any(|it| (it.x - own.x).abs() < 1.0 && own.width <= it.width) {
-                let note = self.frame.during(&gap.texts[0], gap.span.0, gap.span.1);
+            if drawn.iter().any(|it| (it.x - own.x).abs() < 1.0 && own.width <= it.width) {
+                continue;
+            }
+            drawn.push(own);
+            let note = self.frame.during(gap.texts.longest(), gap.span.0, gap.span.1);
+            if gap.phases.len() < 2 || own.width < 3.0 * LOSS {
                 self.frame.noted(Class::Outage, Shape::Rect(own), note);
-                drawn.push(own);
+                continue;
+            }
+            for phase in gap.phases.iter().filter(|it| overlap(it.span, self.plot.subject.window)) {
+                let part = self.frame.stretch(self.rect, phase.span, 0.0);
+                let reason = phase.reason.first();
+                let own = reason.map(|it| self.frame.during(it, phase.span.0, phase.span.1));
+                let part = Rect { width: (part.width - 2.0).max(1.0), ..part };
+                self.frame.noted(Class::Outage, Shape::Rect(part), own.unwrap_or(note.clone()));
+            }
+        }
+    }
+
+    /// Each has a tooltip, and one that is deep enough to be seen has a label.
+    fn falls(&mut self, labels: &mut Labels) {
+        for (fall, texts) in &self.plot.falls {
+            let x = self.frame.picture.axis.x_of(fall.time);
+            let step = Rect::from_edges(x - 3.0, self.y_of(fall.from), x + 3.0, self.y_of(fall.to));
+            if step.height >= 1.0 {
+                let note = says(self.frame.words, self.frame.time_text(fall.time), texts.longest());
+                self.frame.noted(Class::FallMark, Shape::Rect(step), note);
+            }
+            if step.height >= LOSS {
+                labels.of_fall(self.frame, texts, step);
+            }
+        }
+    }
+
+    /// A refused record gets no offset, so failed writes are marks on the time axis.
+    fn mark_failed(&mut self, marks: &Marks, labels: &mut Labels) {
+        let (axis, y) = (self.frame.picture.axis, self.rect.bottom() - 4.0);
+        let row = Rect { y: y - 4.0, height: 8.0, ..self.rect };
+        let boxes = Vec::from_iter(
+            marks.records.iter().map(|it| self.frame.stretch(row, it.written, LOSS)),
+        );
+        let Some(largest) = (0..boxes.len()).max_by_key(|i| marks.records[*i].count) else {
+            return;
+        };
+        let named = (&marks.records[largest], boxes[largest]);
+        let Some(note) = labels.of_marks(self.frame, marks, named, &boxes) else { return };
+        let mut free = f64::MIN;
+        for (from, to) in marks.records.iter().map(|it| it.written) {
+            let failures = self.plot.subject.names.history.producers.iter().flat_map(|own| {
+                own.refused.range(own.refused.count_until(from)..own.refused.count_until(to))
+            });
+            let times = order::distinct(failures.map(|it| it.0).chain([from]));
+            for time in times.into_iter().filter(|it| (axis.from..=axis.to).contains(it)) {
+                let x = axis.x_of(time);
+                if x >= free {
+                    self.frame.noted(Class::Failed, Shape::Glyph(Glyph::Up, x, y), note.clone());
+                    free = x + 8.0;
+                }
             }
         }
     }
 
     /// Draws records with their label; lesser harms only if that has room.
     fn mark(&mut self, marks: &Marks, labels: &mut Labels) {
+        if marks.classes.0 == Class::Failed {
+            return self.mark_failed(marks, labels);
+        }
         let (axis, mut all) = (self.frame.picture.axis, marks.records.clone());
         all.dedup_by(|next, kept| {
             let is_hidden = axis.x_clamped(next.until) - axis.x_clamped(kept.written.0) < LOSS;

@@ -3,7 +3,7 @@
 
 use super::labels::Labels;
 use super::plot::grid;
-use crate::charts::model::split;
+
 use crate::frame::Frame;
 use crate::scale::ValueScale;
 use crate::shapes::{Class, Glyph, Rect, Shape};
@@ -24,7 +24,7 @@ pub(super) fn draw(frame: &mut Frame, partition: &PartitionHistory, rect: Rect, 
     points.retain(|it| it.3 || !cuts.clone().any(|cut| cut == (it.0, it.1, it.2, true)));
     let offsets = points.iter().map(|it| it.1);
     let Some((low, high)) = offsets.clone().min().zip(offsets.max()) else {
-        return frame.write_on(Class::Caption, &split(words.no_known_offsets), rect);
+        return frame.write_on(Class::Caption, &[words.no_known_offsets.into()], rect);
     };
     let scale = ValueScale::around(low, high, rect.y + 8.0, rect.bottom() - 9.0);
     frame.set_scale(scale);

@@ -1,6 +1,7 @@
 //! What became of the producers' records: bars by interval, a row a producer.
 
 use crate::charts::model::{Row, Title};
+use crate::claims::OfProducer;
 use crate::frame::Frame;
 use crate::look::text::text_width;
 use crate::look::{LINE, SMALL};
@@ -8,7 +9,7 @@ use crate::scale::ValueScale;
 use crate::shapes::{Anchor, Class, Rect, Shape};
 use highwater_protocol::Time;
 use highwater_sim::{History, Series};
-use highwater_words::count as thousands;
+use highwater_words::{Wordings, count as thousands};
 
 const ROW: f64 = 34.0;
 /// Above a row: room for its totals.
@@ -47,7 +48,7 @@ fn at<'a>(series: impl Into<Option<&'a Series>>, time: Time) -> i64 {
 
 pub(in crate::charts) fn chart(frame: &Frame) -> Vec<Row<'static>> {
     let all = rows(frame.names.history);
-    let remarks = Vec::from_iter(
+    let remarks = Wordings::from_iter(
         (all > ROWS_MAX).then(|| frame.words.producers_more(&thousands(all - ROWS_MAX))),
     );
     let title = Title { text: frame.words.producers, remarks, ..Title::default() };
@@ -136,14 +137,13 @@ fn bins(producer: Counts, from: Time, end: Time, step: u64) -> Vec<Bin> {
     };
     (first..last)
         .map(|i| {
-            let (start, stop) = (Time(i * step), Time((i + 1) * step));
+            let (start, stop) = (Time(i * step).max(from), Time((i + 1) * step).min(end));
             let gained = |series: &Series| at(series, stop) - at(series, start);
             let produced = gained(producer.produced);
             let acknowledged = gained(producer.acknowledged);
             let refused = producer.refused.map_or(0, gained);
             let waiting = acknowledged == 0 && refused == 0 && waits(start) && waits(stop);
-            let (from, to) = (start.max(from), stop.min(end));
-            Bin { from, to, produced, acknowledged, refused, waiting }
+            Bin { from: start, to: stop, produced, acknowledged, refused, waiting }
         })
         .collect()
 }
@@ -154,9 +154,9 @@ fn draw_row(frame: &mut Frame, row: Rect, index: usize, scale: ValueScale, bins:
     frame
         .picture
         .push(Class::Grid, Shape::Line(vec![(row.x, scale.bottom), (row.right(), scale.bottom)]));
-    bins.iter().for_each(|bin| draw_bin(frame, scale, bin));
+    bins.iter().for_each(|bin| draw_bin(frame, (index, scale), bin));
     for (from, to) in waits(&bins) {
-        draw_wait(frame, row, from, to);
+        draw_wait(frame, (index, row), from, to);
     }
 }
 
@@ -173,20 +173,19 @@ fn write_totals(frame: &mut Frame, row: Rect, producer: Counts) {
 }
 
 /// A bar of what was acknowledged, and on it one of what was refused.
-fn draw_bin(frame: &mut Frame, scale: ValueScale, bin: &Bin) {
+fn draw_bin(frame: &mut Frame, (index, scale): (usize, ValueScale), bin: &Bin) {
     let axis = frame.picture.axis;
     let (x0, x1) = (axis.x_clamped(bin.from), axis.x_clamped(bin.to));
     let right = (x1 - 1.0).max(x0 + 1.0);
     let mut bottom = scale.bottom;
-    let words = frame.words;
-    let parts = [
-        (Class::Acknowledged, words.acknowledged, bin.acknowledged),
-        (Class::Refused, words.refused, bin.refused),
-    ];
-    for (class, name, count) in parts.into_iter().filter(|part| part.2 > 0) {
+    let parts = [(Class::Acknowledged, bin.acknowledged), (Class::Refused, bin.refused)];
+    for (class, count) in parts.into_iter().filter(|part| part.1 > 0) {
         let top = (bottom - (scale.bottom - scale.y_of(count))).max(scale.top);
         let bar = Rect::from_edges(x0, top, right, bottom);
-        let note = frame.during(format!("{name} {count}"), bin.from, bin.to);
+        let value =
+            OfProducer::Answered { is_acknowledged: class == Class::Acknowledged, records: count };
+        let text = frame.claim((bin.from, bin.to), value.of(index));
+        let note = frame.during(text.longest(), bin.from, bin.to);
         frame.noted(class, Shape::Rect(bar), note);
         bottom = top;
     }
@@ -208,11 +207,12 @@ fn waits(bins: &[Bin]) -> Vec<(Time, Time)> {
     found
 }
 
-fn draw_wait(frame: &mut Frame, row: Rect, from: Time, to: Time) {
+fn draw_wait(frame: &mut Frame, (index, row): (usize, Rect), from: Time, to: Time) {
     let axis = frame.picture.axis;
     let (x0, x1) = (axis.x_clamped(from), axis.x_clamped(to));
     let rect = Rect::from_edges(x0, row.y + 4.0, (x1 - 1.0).max(x0 + 1.0), row.bottom() - 1.0);
-    let text = frame.words.waiting;
+    let wordings = frame.claim((from, to), OfProducer::NoResponse.of(index));
+    let text = wordings.longest();
     let note = frame.during(text, from, to);
     frame.noted(Class::Waiting, Shape::Rect(rect), note);
     if text_width(text, SMALL, false) + 8.0 <= rect.width {

@@ -17,7 +17,19 @@ const PITCH: f64 = 14.0;
 
 pub(super) fn draw(frame: &mut Frame, title: &Title, rect: Rect) {
     let (mut x, y) = (frame.edge(), rect.bottom() - 6.0);
-    let right = title.plot.map_or(frame.picture.width - x, |plot| name_lines(frame, plot, y));
+    let mut right = title.plot.map_or(frame.picture.width - x, |plot| name_lines(frame, plot, y));
+    if let Some(total) = total_in_title(frame, &title.total) {
+        right = frame.picture.axis.x1;
+        frame.text(Class::HarmLabel, right, y, Anchor::End, total);
+        right -= Class::HarmLabel.width_of(total) + BETWEEN;
+    }
+    let name = Rect {
+        x,
+        y: rect.bottom() - LINE - 4.0,
+        width: Class::Heading.width_of(title.text),
+        height: LINE + 4.0,
+    };
+    frame.overlay.terms.extend(title.term.map(|term| (term, name)));
     let value = title.value.as_ref().filter(|_| frame.extras.has_clock);
     let parts = [
         (Class::Heading, &[title.text.to_owned()][..]),
@@ -34,6 +46,14 @@ pub(super) fn draw(frame: &mut Frame, title: &Title, rect: Rect) {
         let rect = Rect { x, y: y - 12.0, width: right - x, height: LINE };
         frame.overlay.values.push((rect, value.clone(), frame.options.language));
     }
+}
+
+/// The verdict's harm in all, if a title has room for it. On one band, it would seem to be that
+/// band's.
+pub(super) fn total_in_title<'t>(frame: &Frame, total: &'t [String]) -> Option<&'t String> {
+    const TITLE: f64 = 330.0;
+    let has_titles = frame.parts.is_none() && !frame.is_narrow();
+    fitting(total, Class::HarmLabel, frame.picture.axis.x1 - TITLE).filter(|_| has_titles)
 }
 
 /// The width of a title in the gutter, where each word has a line.

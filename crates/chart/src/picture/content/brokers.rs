@@ -1,17 +1,17 @@
 //! What a replica is, and what is wrong with it or with its broker.
 
 use super::{Instant, Note, Rank};
+use crate::claims::{Assignment, FallCause, OfLog, OfNode, OfReplica, Peer};
+use crate::links::is_isolated;
 use crate::look::Tone;
 use crate::picture::parts::Part;
 use crate::readout::ReplicaReadout;
-use crate::scale::length_label;
 use crate::shapes::Class;
 use highwater_protocol::{Micros, NodeId};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::probe::Countdown;
 use highwater_sim::schedule::USUAL_HANDLING;
 use highwater_sim::{Process, Role};
-use highwater_words::{bytes, count};
 
 /// From so many per cent on, a disk is nearly full.
 const NEARLY_FULL: u64 = 80;
@@ -35,44 +35,55 @@ impl Instant<'_> {
     /// A broker's session as the controller has it, whether or not a heartbeat is overdue.
     pub fn session_note(&self, id: NodeId) -> Option<Note> {
         self.session_keeper()?;
-        let words = self.words();
         let Some(session) = self.probe.session(id) else {
             // One that starts has a session before it is unfenced.
             let is_starting = self.probe.process(id) == Process::Starting;
-            return (!is_starting).then(|| Note::plain(Tone::Bad, words.no_session));
+            return (!is_starting).then(|| self.figure(Tone::Bad, OfNode::NoSession.of(id)));
         };
         let tone = if self.silent_broker(id).is_some() { Tone::Warn } else { Tone::Accent };
-        Some(match self.countdown(session, &|left| words.session(left)) {
+        Some(match self.countdown(session, OfNode::Session(session).of(id)) {
             Some(note) => Note { tone, ..note },
-            None => Note::plain(Tone::Bad, words.session_over),
+            None => self.figure(Tone::Bad, OfNode::Session(session).of(id)),
         })
     }
 
     /// A word below the broker's name, without the differences that the picture's parts don't
     /// explain.
     pub(super) fn role(&self, replica: &ReplicaReadout, gets_records: bool) -> Note {
-        let (words, chart, id) = (self.words(), self.names().words, replica.broker);
+        let id = replica.broker;
         // A broker is elected as it is unfenced, a moment before it knows of either.
-        let process = self.probe.process(id);
-        let is_elected = process == Process::Starting && self.now.leader == Some(id);
-        if let Some(note) = self.process_note(process).filter(|_| !is_elected) {
+        let is_elected = self.probe.process(id) == Process::Starting && self.now.leader == Some(id);
+        if let Some(note) = self.process_note(id).filter(|_| !is_elected) {
             return note;
         }
-        let (tone, text) = match replica.state.map_or(Role::Unassigned, |own| own.role) {
-            _ if replica.state.is_some_and(|own| own.offline) => (Tone::Bad, chart.offline),
-            _ if self.is_deleted(self.facts.partition) => (Tone::Muted, words.topic_deleted),
-            Role::Unassigned => (Tone::Muted, words.unassigned),
-            _ if !self.shows(Part::Roles) => (Tone::Muted, ""),
-            Role::Leader => (Tone::Accent, words.the_leader),
-            _ if self.is_zombie(id) => (Tone::Bad, words.old_leader),
-            Role::InSync => (Tone::Muted, words.follower),
-            _ if !self.shows(Part::Isr) => (Tone::Muted, words.follower),
-            _ if gets_records || replica.band == Some(Class::CatchingUp) => {
-                (Tone::Muted, chart.catching_up)
+        let (tone, role) = match replica.state.map_or(Role::Unassigned, |own| own.role) {
+            _ if replica.state.is_some_and(|own| own.offline) => {
+                (Tone::Bad, OfReplica::State(Class::Offline))
             }
-            Role::OutOfSync => (Tone::Muted, words.cell_out),
+            _ if self.is_deleted(self.facts.partition) => {
+                return self.figure(Tone::Muted, OfLog::TopicDeleted);
+            }
+            Role::Unassigned => (Tone::Muted, OfReplica::Unassigned),
+            _ if !self.shows(Part::Roles) => return Note::name(Tone::Muted, ""),
+            Role::Leader => (Tone::Accent, OfReplica::Leader),
+            _ if self.is_zombie(id) => (Tone::Bad, OfReplica::OldLeader),
+            Role::InSync => (Tone::Muted, OfReplica::Follower),
+            _ if !self.shows(Part::Isr) => (Tone::Muted, OfReplica::Follower),
+            _ if gets_records || replica.band == Some(Class::CatchingUp) => {
+                (Tone::Muted, OfReplica::CatchingUp)
+            }
+            Role::OutOfSync => (Tone::Muted, OfReplica::OutOfSync),
         };
-        Note::plain(tone, text)
+        self.figure(tone, role.of(id))
+    }
+
+    /// Whether the leader runs, and the cuts around it are its own.
+    pub(super) fn is_isolated(&self, id: NodeId) -> bool {
+        let own = self.registration(self.facts.partition).filter(|own| own.leader == Some(id));
+        let (controller, is_cut) =
+            (self.run.schedule().controller, |a, b| self.probe.link(a, b).is_cut);
+        self.serves(id)
+            && own.is_some_and(|own| is_isolated((id, &own.replicas), controller, &is_cut))
     }
 
     /// Whether a broker goes on as the leader, although the controller has replaced it.
@@ -83,34 +94,29 @@ impl Instant<'_> {
     }
 
     pub(super) fn replica_notes(&self, replica: &ReplicaReadout) -> Vec<Note> {
-        let (words, chart, id) = (self.words(), self.names().words, replica.broker);
+        let id = replica.broker;
         let mut notes = Vec::from_iter(self.timer_note(id));
         if let Some(own) = self.probe.throttle(id, self.facts.partition) {
-            notes.push(Note::new(Rank::Timer, Tone::Warn, chart.throttled(&bytes(own.number))));
+            notes.push(self.note(Rank::Timer, Tone::Warn, OfReplica::Throttled(own.number).of(id)));
         }
         if self.now.leader == Some(id) {
             notes.extend(self.leader_notes(id));
         } else if self.is_zombie(id) {
-            notes.push(Note::new(Rank::Harm, Tone::Bad, words.zombie));
+            notes.push(self.note(Rank::Harm, Tone::Bad, OfReplica::ActsAsLeader.of(id)));
         } else if replica.band.is_some() {
             notes.extend(self.candidate_note(id));
         }
-        notes.extend(self.assignment_note(id).filter(|_| self.candidate_note(id).is_none()));
+        notes.extend(self.assignment_note(id).filter(|_| self.candidate(id).is_none()));
         notes.extend(self.machine_notes(id));
         notes.extend(self.removal(id).filter(|_| replica.band.is_some()).map(|own| own.note));
         notes.extend(self.rejoin_note(id));
-        notes.extend(
-            self.wait_note(id, if self.now.leader == Some(id) { Rank::Cause } else { Rank::Cost }),
-        );
-        match replica.band {
-            Some(Class::Fenced) => notes.push(Note::new(Rank::Cost, Tone::Warn, chart.fenced)),
-            Some(Class::Unregistered) => {
-                notes.push(Note::new(Rank::Cost, Tone::Warn, chart.unregistered))
-            }
-            _ => {}
+        let rank = if self.now.leader == Some(id) { Rank::Cause } else { Rank::Cost };
+        notes.extend(self.wait_note(id, rank));
+        if let Some(band @ (Class::Fenced | Class::Unregistered)) = replica.band {
+            notes.push(self.note(Rank::Cost, Tone::Warn, OfReplica::State(band).of(id)));
         }
         if !self.serves(id) && self.now.groups.iter().any(|own| own.coordinator == Some(id)) {
-            notes.push(Note::new(Rank::Cause, Tone::Reader, words.coordinates));
+            notes.push(self.note(Rank::Cause, Tone::Reader, OfNode::Coordinates.of(id)));
         }
         notes.extend(self.return_note(id));
         notes
@@ -118,84 +124,57 @@ impl Instant<'_> {
 
     /// Without a leader: why a replica that runs isn't elected, or that one which doesn't is
     /// awaited.
-    fn candidate_note(&self, id: NodeId) -> Option<Note> {
+    fn candidate(&self, id: NodeId) -> Option<OfReplica> {
         let own = self.registration(self.facts.partition).filter(|own| own.leader.is_none())?;
-        let text = match (own.isr.contains(&id) || own.elr.contains(&id), self.serves(id)) {
-            (false, true) => self.words().may_not_lead,
-            (true, false) => self.words().awaited_leader,
-            _ => return None,
-        };
-        Some(Note::new(Rank::Harm, Tone::Warn, text).of(Part::Isr))
+        match (own.isr.contains(&id) || own.elr.contains(&id), self.serves(id)) {
+            (false, true) => Some(OfReplica::MayNotLead),
+            (true, false) => Some(OfReplica::AwaitedLeader),
+            _ => None,
+        }
     }
 
-    /// `brokers 1, 2`, or `3 brokers`.
-    pub(super) fn some_brokers(&self, ids: &[NodeId]) -> Option<String> {
-        let (chart, count) = (self.names().words, ids.len().to_string());
-        match ids.len() {
-            0 => None,
-            1..=2 => Some(chart.named_brokers(
-                &Vec::from_iter(ids.iter().map(NodeId::to_string)).join(", "),
-                &count,
-            )),
-            _ => Some(chart.brokers(&count)),
-        }
+    fn candidate_note(&self, id: NodeId) -> Option<Note> {
+        Some(self.note(Rank::Harm, Tone::Warn, self.candidate(id)?.of(id)).of(Part::Isr))
     }
 
     fn disk_note(&self, id: NodeId) -> Option<Note> {
         let used = self.probe.disk_use(id)?;
-        let text = self.words().disk_use(&count(used));
-        Some(match used {
-            100 => Note::new(Rank::Harm, Tone::Bad, self.names().words.disk_full),
-            NEARLY_FULL.. => Note::new(Rank::Cause, Tone::Warn, text),
-            _ => Note::new(Rank::Figure, Tone::Muted, text),
-        })
+        let (rank, tone) = match used {
+            100 => (Rank::Harm, Tone::Bad),
+            NEARLY_FULL.. => (Rank::Cause, Tone::Warn),
+            _ => (Rank::Figure, Tone::Muted),
+        };
+        Some(self.note(rank, tone, OfNode::DiskUse(used).of(id)))
     }
 
     /// Whether a replica is being moved, or is an eligible leader outside the ISR.
     fn assignment_note(&self, id: NodeId) -> Option<Note> {
-        let (words, own) = (self.words(), self.registration(self.facts.partition)?);
-        let all = [
-            (&own.elr, words.eligible),
-            (&own.adding_replicas, words.being_added),
-            (&own.removing_replicas, words.being_removed),
-        ];
-        Some(Note::new(
-            Rank::Cause,
-            Tone::Accent,
-            all.into_iter().find(|(ids, _)| ids.contains(&id))?.1,
-        ))
+        let assignment = Assignment::of(id, self.registration(self.facts.partition)?)?;
+        Some(self.note(Rank::Cause, Tone::Accent, OfReplica::Assigned(assignment).of(id)))
     }
 
     /// What is wrong with a broker in every partition.
     pub(super) fn machine_notes(&self, id: NodeId) -> Vec<Note> {
-        let (words, mut notes) = (self.words(), Vec::from_iter(self.disk_note(id)));
-        let keeper =
-            if self.run.schedule().features.kraft { words.the_controller } else { "ZooKeeper" };
-        let link = self.session_keeper().map(|keeper| self.probe.link(id, keeper));
-        let link = link.filter(|_| self.shows(Part::Controller));
-        notes.extend(link.and_then(|link| self.link_note(link, keeper)));
+        let mut notes = Vec::from_iter(self.disk_note(id));
+        let keeper = self.session_keeper().filter(|_| self.shows(Part::Controller));
+        notes.extend(keeper.and_then(|keeper| self.link_note(id, Peer::SessionKeeper(keeper))));
         if let Some(own) = self.probe.recovery(id) {
             let timer = Countdown { since: own.since, length: own.length };
-            notes.extend(self.countdown(timer, &|left| words.recovery(&bytes(own.bytes), left)));
+            notes.extend(self.countdown(timer, OfNode::Recovers(own.bytes, timer).of(id)));
         }
         let pace = self.probe.pace(id);
         if pace.write > Micros::ZERO {
-            notes.push(Note::new(
-                Rank::Cause,
-                Tone::Warn,
-                words.slow_disk(&length_label(pace.write)),
-            ));
+            notes.push(self.note(Rank::Cause, Tone::Warn, OfNode::SlowDisk(pace.write).of(id)));
         }
         if pace.handling > Micros::ZERO {
-            let factor = count(pace.handling.0.div_ceil(USUAL_HANDLING.0));
-            notes.push(Note::new(Rank::Cause, Tone::Warn, words.slow_broker(&factor)));
+            let factor = pace.handling.0.div_ceil(USUAL_HANDLING.0);
+            notes.push(self.note(Rank::Cause, Tone::Warn, OfNode::Slowed(factor).of(id)));
         }
         notes.into_iter().map(|note| note.of(Part::Brokers)).collect()
     }
 
     /// The timer that runs out first: the broker's session, or the time that it may lag.
     fn timer_note(&self, id: NodeId) -> Option<Note> {
-        let words = self.words();
         let leader = self.now.leader.filter(|leader| self.serves(*leader));
         let lag = leader.and_then(|leader| self.probe.lag(self.facts.partition, leader, id));
         let lag = lag.filter(|_| self.shows(Part::Isr));
@@ -207,17 +186,23 @@ impl Instant<'_> {
         };
         let lag = lag.filter(|lag| session.is_some() || is_late(lag));
         let timer = session.into_iter().chain(lag).min_by_key(Countdown::end)?;
-        let (running, over) = match Some(timer) == session {
-            true => (self.countdown(timer, &|left| words.session(left)), words.session_over),
-            false => (self.countdown(timer, &|left| words.lag(left)), words.lag_over),
+        let statement = match Some(timer) == session {
+            true => OfNode::Session(timer).of(id),
+            false => OfReplica::Lag(timer).of(id),
         };
-        Some(running.unwrap_or_else(|| Note::new(Rank::Timer, Tone::Warn, over)).of(Part::Brokers))
+        let running = self.countdown(timer, statement.clone());
+        let over = || self.note(Rank::Timer, Tone::Warn, statement);
+        Some(running.unwrap_or_else(over).of(Part::Brokers))
     }
 
     fn leader_notes(&self, id: NodeId) -> Vec<Note> {
-        let (words, history, mut notes) = (self.words(), self.history(), Vec::new());
+        let (history, mut notes) = (self.history(), Vec::new());
+        let note = |rank, tone, value: OfReplica| self.note(rank, tone, value.of(id));
         if matches!(self.probe.process(id), Process::Down | Process::Paused) {
-            notes.push(Note::new(Rank::Cause, Tone::Bad, words.still_leader).of(Part::Roles));
+            notes.push(note(Rank::Cause, Tone::Bad, OfReplica::StillLeader).of(Part::Roles));
+        }
+        if self.is_isolated(id) {
+            notes.push(note(Rank::Harm, Tone::Bad, OfReplica::Isolated).of(Part::Roles));
         }
         let end =
             |time| history.replica(id).and_then(|own| own.log_end_offset.at(time)).unwrap_or(0);
@@ -226,34 +211,43 @@ impl Instant<'_> {
         if let Some([(_, _, before), (time, _, after)]) = election {
             let lacked = history.high_watermark.at(*time).unwrap_or(0) - end(*time);
             if lacked > 0 {
-                notes.push(
-                    Note::new(Rank::Cause, Tone::Accent, words.elected_behind(&count(lacked)))
-                        .of(Part::Lost),
-                );
+                let behind = note(Rank::Cause, Tone::Accent, OfReplica::ElectedBehind(lacked));
+                notes.push(behind.of(Part::Lost));
             }
             if after.registration.is_elected_uncleanly(&before.registration) {
                 // Kafka counts this one as unclean too, but makes it whatever the topic allows.
                 let leaders = history.changes.iter().take_while(|own| own.0 < *time);
-                let is_last =
-                    leaders.filter_map(|own| own.2.registration.leader).last() == Some(id);
-                let (tone, text) = if is_last {
-                    (Tone::Warn, words.last_known)
-                } else {
-                    (Tone::Bad, words.unclean)
+                let last = leaders.filter_map(|own| own.2.registration.leader).last();
+                let (tone, value) = match last == Some(id) {
+                    true => (Tone::Warn, OfReplica::LastKnownLeader),
+                    false => (Tone::Bad, OfReplica::ElectedUncleanly),
                 };
-                notes.push(Note::new(Rank::Harm, tone, text).of(Part::Roles));
+                notes.push(note(Rank::Harm, tone, value).of(Part::Roles));
             }
         }
         let size = self.now.isr.len() as i64;
         if let Some(minimum) = self.now.min_insync_replicas.filter(|minimum| size < *minimum) {
-            let text = words.too_few(&count(size), &count(minimum));
-            notes.push(Note::new(Rank::Harm, Tone::Bad, text).of(Part::Isr));
+            notes.push(
+                self.note(Rank::Harm, Tone::Bad, OfLog::TooFew { size, minimum }).of(Part::Isr),
+            );
         }
+        notes.extend(self.fall_note(id));
         let mark = self.now.high_watermark.unwrap_or(0);
         if mark < end(self.ago(self.usual_wait())).min(end(self.now.time)) && self.serves(id) {
-            let text = words.not_committed(&count(end(self.now.time) - mark));
-            notes.push(Note::plain(Tone::Muted, text).of(Part::HighWatermark));
+            let records = OfReplica::NotCommitted(end(self.now.time) - mark);
+            notes.push(note(Rank::Figure, Tone::Muted, records).of(Part::HighWatermark));
         }
         notes
+    }
+
+    /// Why the high watermark is lower than it was, where the election doesn't tell.
+    fn fall_note(&self, leader: NodeId) -> Option<Note> {
+        let since = self.ago(self.motion.glimpse());
+        let fall = self.facts.falls.iter().rfind(|fall| fall.time <= since)?;
+        let is_low = self.now.high_watermark == Some(fall.to) && fall.leader == leader;
+        (is_low && fall.cause == FallCause::EarlierMark).then(|| {
+            let note = self.note(Rank::Cause, Tone::Ink, OfLog::Fell(*fall));
+            note.reworded(&|text| self.names().words.says(self.names().words.high_watermark, text))
+        })
     }
 }

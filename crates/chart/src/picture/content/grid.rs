@@ -2,6 +2,7 @@
 //! writes.
 
 use super::{Instant, Note, Rank, State};
+use crate::claims::{OfLog, OfNode, OfPartitions, Standing, Trouble};
 use crate::look::Tone;
 use crate::picture::facts::grid::Grid;
 use crate::picture::parts::Part;
@@ -9,7 +10,7 @@ use crate::picture::rendered::Node;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{NodeId, PartitionId, order};
 use highwater_sim::Process;
-use highwater_words::count;
+use highwater_words::{Wordings, count};
 
 /// A replica's `data-role`; `None` if the broker has none.
 pub fn role_mark(own: &PartitionRegistration, id: NodeId) -> Option<&'static str> {
@@ -24,23 +25,6 @@ pub fn role_mark(own: &PartitionRegistration, id: NodeId) -> Option<&'static str
     })
 }
 
-/// What a cell says of a replica. A cell with several replicas shows the first of these.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Standing {
-    LeaderAway,
-    /// Replaced, and still acting as the leader.
-    OldLeader,
-    /// In the ISR, so that the leader waits for it.
-    Awaited,
-    Eligible,
-    Away,
-    Adding,
-    Out,
-    Leader,
-    Removing,
-    InSync,
-}
-
 /// The replicas that some brokers have of some partitions.
 pub struct Cell {
     /// The state of records whose colour it has.
@@ -48,15 +32,6 @@ pub struct Cell {
     pub text: Note,
     /// One of the replicas, and its `data-role`.
     pub example: (PartitionId, NodeId, &'static str),
-}
-
-/// What is wrong with a partition, the worst first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Trouble {
-    NoLeader,
-    LeaderAway,
-    TooFew(i64, i64),
-    Outage,
 }
 
 /// One partition, or several that are alike.
@@ -79,36 +54,33 @@ pub struct Column {
 
 impl Instant<'_> {
     pub fn column(&self, grid: &Grid, ids: &[PartitionId], rows: &[Vec<NodeId>]) -> Column {
-        let words = self.words();
         let all: Vec<_> =
             ids.iter().filter_map(|id| Some((*id, self.registration(*id)?))).collect();
         let troubles: Vec<_> =
             all.iter().filter_map(|(id, own)| Some((self.trouble(grid, *id, own)?, *id))).collect();
         let worst = troubles.iter().min();
-        let least = count(all.iter().map(|(_, own)| own.isr.len()).min().unwrap_or(0));
+        let size = all.iter().map(|(_, own)| own.isr.len()).min().unwrap_or(0);
         let lost = self
             .flow
             .losses
             .count_at(self.run, self.now.time, &|_, id| ids.binary_search(&id).is_ok());
         let lost = (lost > 0 && self.shows(Part::Lost)).then(|| {
             // All of them are counted once, as the verdict's harm.
-            Note::plain(
-                Tone::Bad,
-                if lost < self.lost(None) { words.lost(&count(lost)) } else { String::new() },
-            )
+            match lost < self.lost(None) {
+                true => self.figure(Tone::Bad, OfPartitions::Lost(lost).of(ids)),
+                false => Note::name(Tone::Bad, ""),
+            }
         });
         let trouble = worst.filter(|_| self.shows(Part::Roles)).map(|(worst, _)| {
-            match troubles.iter().filter(|own| own.0 == *worst).count() {
-                alike if alike < ids.len() => {
-                    self.trouble_note(*worst).reworded(&|text| format!("{text} ×{}", count(alike)))
-                }
-                _ => self.trouble_note(*worst),
-            }
+            let alike = troubles.iter().filter(|own| own.0 == *worst).count();
+            let is_certain = matches!(worst, Trouble::NoLeader | Trouble::TooFew(..));
+            let tone = if is_certain { Tone::Bad } else { Tone::Warn };
+            self.figure(tone, OfPartitions::Troubled(*worst, alike).of(ids))
         });
         let (name, head) = self.column_names(ids);
         Column {
             name,
-            head: Note::plain(Tone::Ink, head),
+            head: Note::name(Tone::Ink, head),
             opens: if ids.contains(&self.flow.partition) {
                 self.flow.partition
             } else {
@@ -116,15 +88,19 @@ impl Instant<'_> {
             },
             cells: rows.iter().map(|brokers| self.cell(&all, brokers)).collect(),
             in_sync: match worst {
-                Some((Trouble::TooFew(..), _)) => Note::plain(Tone::Bad, words.only(&least)),
                 _ if ids.iter().all(|id| self.is_deleted(*id)) => {
-                    Note::plain(Tone::Muted, words.topic_deleted)
+                    self.note_in(ids[0], Rank::Figure, Tone::Muted, OfLog::TopicDeleted.into())
                 }
-                _ => Note::plain(Tone::Muted, least),
+                Some((Trouble::TooFew(..), _)) => self
+                    .figure(Tone::Bad, OfPartitions::SmallestIsr { size, is_short: true }.of(ids)),
+                _ => self.figure(
+                    Tone::Muted,
+                    OfPartitions::SmallestIsr { size, is_short: false }.of(ids),
+                ),
             },
             is_counted: lost.is_some() || ids.len() > 1,
             state: match all[..] {
-                [(_, own)] => self.state(own),
+                [(id, own)] => self.state(id, own).unwrap_or_default(),
                 _ => String::new(),
             },
             trouble: lost.or(trouble),
@@ -132,11 +108,9 @@ impl Instant<'_> {
         }
     }
 
-    fn state(&self, own: &PartitionRegistration) -> String {
-        let isr = Vec::from_iter(own.isr.iter().map(NodeId::to_string)).join(",");
-        own.leader
-            .map(|id| format!("{} {id}, ISR [{isr}]", self.words().the_leader))
-            .unwrap_or_default()
+    fn state(&self, id: PartitionId, own: &PartitionRegistration) -> Option<String> {
+        let value = OfPartitions::Registered { leader: own.leader?, isr: own.isr.clone() };
+        Some(self.claim(value.of(&[id])).longest().to_owned())
     }
 
     /// The number of replicas of some partitions, if it is the same for all.
@@ -144,7 +118,7 @@ impl Instant<'_> {
         let mut all = ids.iter().filter_map(|id| Some(self.registration(*id)?.replicas.len()));
         let first = all.next()?;
         all.all(|own| own == first)
-            .then(|| Note::plain(Tone::Muted, self.words().replicas(&count(first))))
+            .then(|| self.figure(Tone::Muted, OfPartitions::Replicas(first).of(ids)))
     }
 
     /// The topic of some partitions, if they have only one.
@@ -155,16 +129,16 @@ impl Instant<'_> {
     }
 
     /// A column's name, and its wordings below the topic's name.
-    fn column_names(&self, ids: &[PartitionId]) -> (String, String) {
+    fn column_names(&self, ids: &[PartitionId]) -> (String, Wordings) {
         let (names, all) = (self.names(), count(ids.len()));
         let index =
             |id: &PartitionId| names.history.partitions[usize::from(id.0)].index.to_string();
-        let counted = format!("{}|×{all}", names.words.partitions(&all));
+        let counted = Wordings::from(names.words.partitions(&all)).or(format!("×{all}"));
         match (ids, self.topic_of(ids)) {
-            ([only], _) => (names.partition(*only), index(only)),
+            ([only], _) => (names.partition(*only), index(only).into()),
             (_, Some(topic)) if ids.len() <= 6 => {
                 let listed = Vec::from_iter(ids.iter().map(index)).join(",");
-                (self.words().grid_folded(topic, &all), format!("{listed}|{counted}"))
+                (self.words().grid_folded(topic, &all), Wordings::from(listed).or(counted))
             }
             (_, Some(topic)) => (self.words().grid_folded(topic, &all), counted),
             (_, None) => (names.words.partitions(&all), counted),
@@ -177,12 +151,9 @@ impl Instant<'_> {
         let owners = order::distinct(
             here.filter_map(|own| own.owners.iter().rfind(|it| it.0 <= self.now.time)?.1),
         );
-        let names = Vec::from_iter(owners.iter().map(|own| self.names().consumer((*own).into())))
-            .join(", ");
-        match owners.iter().all(|own| self.serves(self.consumer_node(*own))) {
-            true => Note::plain(Tone::Reader, names),
-            false => Note::plain(Tone::Bad, format!("{names} ×|×")),
-        }
+        let is_away = !owners.iter().all(|own| self.serves(self.consumer_node(*own)));
+        let tone = if is_away { Tone::Bad } else { Tone::Reader };
+        self.figure(tone, OfPartitions::Owners(owners, is_away).of(ids))
     }
 
     fn cell(
@@ -202,7 +173,11 @@ impl Instant<'_> {
                     }
                     ("in-sync" | "removing", false) => Standing::Awaited,
                     ("eligible", serves) if serves || own.leader.is_none() => Standing::Eligible,
-                    (_, false) => Standing::Away,
+                    (_, false) => match self.probe.process(*broker) {
+                        Process::Paused => Standing::Paused,
+                        Process::Starting => Standing::Starting,
+                        _ => Standing::Down,
+                    },
                     ("adding", _) => Standing::Adding,
                     ("out-of-sync", _) => Standing::Out,
                     ("leader", _) => Standing::Leader,
@@ -212,41 +187,21 @@ impl Instant<'_> {
                 replicas.push((standing, (*id, *broker, role)));
             }
         }
-        let (words, (standing, example)) =
-            (self.words(), *replicas.iter().min_by_key(|own| own.0)?);
-        let away = self
-            .process_note(self.probe.process(example.1))
-            .map(|note| note.texts)
-            .unwrap_or_default();
-        let old = format!("{}|{}?", words.old_leader, words.the_leader);
-        let (look, text) = match standing {
-            Standing::LeaderAway => (State::Lost, words.the_leader),
-            Standing::OldLeader => (State::Wrong, &*old),
-            Standing::Awaited => (State::Alone, words.cell_awaited),
-            Standing::Eligible => (State::Down, words.cell_eligible),
-            Standing::Away => (State::Down, &*away),
-            Standing::Adding => (State::Deleted, words.cell_adding),
-            Standing::Out => (State::Down, words.cell_out),
-            Standing::Leader => (State::Committed, words.the_leader),
-            Standing::Removing => (State::Uncommitted, words.cell_removing),
-            Standing::InSync => (State::Uncommitted, words.cell_in_sync),
+        let (standing, example) = *replicas.iter().min_by_key(|own| own.0)?;
+        let look = match standing {
+            Standing::LeaderAway => State::Lost,
+            Standing::OldLeader => State::Wrong,
+            Standing::Awaited => State::Alone,
+            Standing::Adding => State::Deleted,
+            Standing::Leader => State::Committed,
+            Standing::Removing | Standing::InSync => State::Uncommitted,
+            _ => State::Down,
         };
-        let (note, alike) = (
-            Note::plain(Tone::Muted, text),
-            replicas.iter().filter(|own| own.0 == standing).count(),
-        );
-        let text = if replicas.len().max(partitions.len()) > 1 {
-            // The word alone would speak for all of the column.
-            let short = if alike < partitions.len() {
-                format!("×{}", count(alike))
-            } else {
-                text.to_owned()
-            };
-            note.reworded(&|it| format!("{it} ×{}", count(alike))).or(&short)
-        } else {
-            note
-        };
-        Some(Cell { look, text, example })
+        let alike = replicas.iter().filter(|own| own.0 == standing).count();
+        let value =
+            OfPartitions::Cell { brokers: brokers.to_vec(), standing, alike, all: replicas.len() };
+        let ids = Vec::from_iter(partitions.iter().map(|own| own.0));
+        Some(Cell { look, text: self.figure(Tone::Muted, value.of(&ids)), example })
     }
 
     fn trouble(
@@ -266,48 +221,32 @@ impl Instant<'_> {
         }
     }
 
-    fn trouble_note(&self, trouble: Trouble) -> Note {
-        let words = self.words();
-        match trouble {
-            Trouble::NoLeader => {
-                Note::plain(Tone::Bad, self.names().words.no_leader).or(words.column_waits)
-            }
-            Trouble::LeaderAway => {
-                Note::plain(Tone::Warn, words.no_working_leader).or(words.column_waits)
-            }
-            Trouble::TooFew(_, minimum) => {
-                Note::plain(Tone::Bad, words.column_too_few(&count(minimum)))
-            }
-            Trouble::Outage => Note::plain(Tone::Warn, words.column_waits),
-        }
-    }
-
     /// The name of a row of brokers, and the notes on them.
     pub fn brokers(&self, ids: &[NodeId], columns: &[Vec<PartitionId>]) -> (Note, Vec<Note>) {
-        let (words, all) = (self.words(), columns.iter().flatten());
-        let leads =
-            all.filter(|id| self.leader_of(**id).is_some_and(|own| ids.contains(&own))).count();
-        let mut notes = vec![Note::plain(Tone::Muted, words.leads(&count(leads))).of(Part::Roles)];
-        let mut name = Note::plain(Tone::Ink, self.names().words.brokers(&count(ids.len())));
+        let all = columns.concat();
+        let led =
+            all.iter().filter(|id| self.leader_of(**id).is_some_and(|own| ids.contains(&own)));
+        let led = OfPartitions::Led(ids.to_vec(), led.count()).of(&all);
+        let mut notes = vec![self.figure(Tone::Muted, led).of(Part::Roles)];
+        let mut name = Note::name(Tone::Ink, self.names().words.brokers(&count(ids.len())));
         if let [id] = *ids {
-            name = self.title(Node::Broker(id)).or(&id.to_string());
-            notes.extend(self.process_note(self.probe.process(id)));
-            let session = self
-                .silent_broker(id)
-                .and_then(|own| self.countdown(own, &|left| words.session(left)));
+            name = self.title(Node::Broker(id)).or(id.to_string());
+            notes.extend(self.process_note(id));
+            let session = self.silent_broker(id);
+            let session = session.and_then(|own| self.countdown(own, OfNode::Session(own).of(id)));
             notes.extend(session.map(|note| note.of(Part::Controller)));
             notes.extend(self.machine_notes(id));
             let others = self.run.schedule().brokers.iter().map(|other| other.id);
             let cut: Vec<_> = others.filter(|other| self.probe.link(id, *other).is_cut).collect();
-            let note = |names: String| {
-                Note::new(Rank::Cause, Tone::Bad, words.cut_off(&names)).of(Part::Brokers)
-            };
-            notes.extend(self.some_brokers(&cut).map(note));
+            if !cut.is_empty() {
+                let note = self.note(Rank::Cause, Tone::Bad, OfNode::CutFromBrokers(cut).of(id));
+                notes.push(note.of(Part::Brokers));
+            }
         }
         if ids.iter().all(|id| self.probe.process(*id) == Process::Down) {
             name = Note {
                 tone: Tone::Bad,
-                ..name.reworded(&|text| format!("{text} ×")).or(&name.texts)
+                ..name.reworded(&|text| format!("{text} ×")).or(name.wordings)
             };
         }
         (name, self.ranked(notes))

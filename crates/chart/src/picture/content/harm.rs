@@ -2,54 +2,53 @@
 
 use super::records::{bounds, joined};
 use super::{Bracket, Instant, Log, Note, Rank, State};
+use crate::claims::{OfHarm, Tense};
 use crate::look::Tone;
 use crate::picture::parts::Part;
-use crate::scale::length_label;
 use highwater_protocol::{Micros, PartitionId, Time};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Interval, clipped};
-use highwater_words::count;
+use highwater_sim::waits::Waiter;
 
 impl Instant<'_> {
     /// The harm in one partition or in all, once it has begun.
     pub fn harm(&self, only: Option<PartitionId>) -> Option<Note> {
         let (point, time) = (self.flow.point.as_ref()?, self.now.time);
-        if point.harm.kind == Kind::Lost {
-            let lost = self.lost(only);
+        let kind = point.harm.kind;
+        let verdict = |tense| {
+            let clients = point.stopped_producers(only, self.names());
+            let amount = point.amount(only, None);
+            let value = OfHarm::Verdict { kind, within: only, amount, clients, tense };
+            self.note(Rank::Point, crate::harm::tone(kind), value)
+        };
+        if kind == Kind::Lost {
+            let records = Some(self.lost(only)).filter(|it| *it > 0 && self.shows(Part::Lost))?;
             // Once a partition's share is complete, the label has the verdict's sum too.
-            let is_complete = lost == point.parts(only).map(|own| own.0.amount).sum::<u64>();
-            let label = point.label(only, self.flow.lang).filter(|_| is_complete);
-            let text =
-                label.map_or_else(|| self.words().lost(&count(lost)), |own| own.texts.join("|"));
-            let text =
-                if is_complete { text } else { format!("{}|{text}", self.words().so_far(&text)) };
-            let note = Note::new(Rank::Point, Tone::Bad, text);
-            return (lost > 0 && self.shows(Part::Lost)).then_some(note);
-        }
-        let label = point.label(only, self.flow.lang).filter(|label| label.since <= time)?;
-        // A figure alone says nothing away from the time axis.
-        let is_worded = |text: &String| {
-            !point.harm.kind.is_time()
-                || text.len() > 10
-                || !text.starts_with(|c: char| c.is_ascii_digit())
-        };
-        let worded: Vec<String> = label.texts.into_iter().filter(is_worded).collect();
-        let note = Note::new(Rank::Point, label.tone, worded.join("|"));
-        let mut parts = point.parts(only).map(|own| own.0);
-        let is_over =
-            point.harm.kind.is_time() && !parts.any(|it| (it.when.0..=it.when.1).contains(&time));
-        let failures = self.now.producers.iter().zip(&self.run.history().producers);
-        let grows = match point.harm.kind {
-            Kind::Failed => {
-                failures.into_iter().any(|(now, all)| now.refused < all.refused.highest())
+            if records < point.parts(only).map(|own| own.0.amount).sum() {
+                let value = OfHarm::Lost { within: only, records, is_all: false };
+                return Some(self.note(Rank::Point, Tone::Bad, value));
             }
-            kind => !kind.is_time() && point.parts(only).any(|(_, onset)| onset > time),
-        };
-        self.shows(Part::Details).then(|| match () {
-            _ if is_over => note.reworded(&|text| self.words().over(text)).or(&note.texts),
-            _ if grows => note.reworded(&|text| self.words().by_the_end(text)).or(&note.texts),
-            _ => note,
-        })
+            let mut logs = self.now.replicas.iter().map(|own| self.lost_in(own.broker));
+            let is_gone = only.is_some() && logs.all(|lost| lost.is_empty());
+            return Some(verdict(if is_gone { Tense::Over } else { Tense::Plain }));
+        }
+        point.since(only).filter(|since| *since <= time && self.shows(Part::Details))?;
+        let mut parts = point.parts(only).map(|own| own.0);
+        let mut failures = self.now.producers.iter().zip(&self.run.history().producers);
+        Some(verdict(match kind {
+            _ if kind.is_time() && !parts.any(|it| (it.when.0..=it.when.1).contains(&time)) => {
+                let is_last = point.parts(only).all(|(part, _)| part.when.1 <= time);
+                if is_last { Tense::Over } else { Tense::ByTheEnd }
+            }
+            Kind::Failed if failures.any(|(now, all)| now.refused < all.refused.highest()) => {
+                Tense::ByTheEnd
+            }
+            Kind::Failed => Tense::Plain,
+            _ if !kind.is_time() && point.parts(only).any(|(_, onset)| onset > time) => {
+                Tense::ByTheEnd
+            }
+            _ => Tense::Plain,
+        }))
     }
 
     pub fn is_about(&self, kind: Kind) -> bool {
@@ -92,23 +91,23 @@ impl Instant<'_> {
         outages.iter().any(|(from, to)| *from < time && (time < *to || *to == self.run.now()))
     }
 
-    /// How long a client has been out, or was in all. `ongoing` words the former. The charts have
-    /// these figures, so the picture keeps them for its tooltips.
+    /// How long a client has been out in a partition, or was in all. The charts have these
+    /// figures, so the picture keeps them for its tooltips.
     pub(super) fn outage_note(
         &self,
+        waiter: Waiter,
+        id: PartitionId,
         outages: &[Interval],
-        ongoing: &dyn Fn(&str) -> String,
     ) -> Option<Note> {
         let past: Vec<Interval> = clipped(outages, (Time::ZERO, self.now.time)).collect();
         let length = |(from, to): &Interval| to.since(*from).0;
         let last = past.last()?;
-        let text = if last.1 == self.now.time {
+        let value = if last.1 == self.now.time {
             let unit = if length(last) < 100_000 { 1_000 } else { 100_000 };
-            ongoing(&length_label(Micros(length(last) / unit * unit)))
+            OfHarm::OutFor(waiter, id, Micros(length(last) / unit * unit))
         } else {
-            let all = length_label(Micros(past.iter().map(length).sum()));
-            self.words().outages(&count(past.len()), &all)
+            OfHarm::Outages(waiter, id, past.len(), Micros(past.iter().map(length).sum()))
         };
-        Some(Note::new(Rank::Detail, Tone::Warn, text))
+        Some(self.note(Rank::Detail, Tone::Warn, value))
     }
 }

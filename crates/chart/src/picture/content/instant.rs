@@ -1,11 +1,12 @@
 //! One partition and its clients at one instant, and the questions that all content asks of them.
 
-use super::{Card, Member, Note, Rank, seconds};
+use super::{Card, Member, Note, Rank};
+use crate::claims::{Labeler, OfNode, Statement};
 use crate::look::Tone;
 use crate::names::Names;
 use crate::picture::facts::Facts;
 use crate::picture::facts::cast::{Cast, Role};
-use crate::picture::pace::SECOND;
+
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
 use crate::picture::{ClusterPicture, Motion, names};
@@ -15,7 +16,7 @@ use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
 use highwater_sim::probe::{Countdown, Probe};
 use highwater_sim::waits::Wait;
 use highwater_sim::{PartitionHistory, Process, Run};
-use highwater_words::FlowTexts;
+use highwater_words::{FlowTexts, Wordings};
 
 pub struct Instant<'a> {
     pub flow: &'a ClusterPicture,
@@ -25,6 +26,7 @@ pub struct Instant<'a> {
     pub probe: &'a Probe<'a>,
     pub motion: &'a Motion,
     pub now: Readout,
+    pub labeler: Labeler<'a>,
     pub(super) waits: Vec<Wait>,
 }
 
@@ -36,11 +38,39 @@ impl<'a> Instant<'a> {
         (time, motion): (Time, &'a Motion),
     ) -> Instant<'a> {
         let now = readout(run.history(), facts.partition, time).expect("it was made of this run");
-        let mut instant = Instant { flow, run, facts, cast, probe, motion, now, waits: Vec::new() };
+        let (labeler, waits) = (Labeler::new(names(run, flow.lang), flow.lang), Vec::new());
+        let mut instant = Instant { flow, run, facts, cast, probe, motion, now, labeler, waits };
         if instant.shows(Part::Details) {
             instant.waits = instant.chains();
         }
         instant
+    }
+
+    /// The words for something that is true now.
+    pub fn claim(&self, statement: impl Into<Statement>) -> Wordings {
+        self.labeler.label(self.facts.partition, (self.now.time, self.now.time), statement.into())
+    }
+
+    /// The same as a note of the whole picture.
+    pub fn note(&self, rank: Rank, tone: Tone, statement: impl Into<Statement>) -> Note {
+        self.note_in(self.facts.partition, rank, tone, statement.into())
+    }
+
+    /// The same about another partition.
+    pub(super) fn note_in(
+        &self,
+        id: PartitionId,
+        rank: Rank,
+        tone: Tone,
+        statement: Statement,
+    ) -> Note {
+        let wordings = self.labeler.label(id, (self.now.time, self.now.time), statement);
+        Note { rank, part: Part::Details, tone, wordings, left: None }
+    }
+
+    /// A state or a figure that every picture may have.
+    pub fn figure(&self, tone: Tone, statement: impl Into<Statement>) -> Note {
+        self.note(Rank::Figure, tone, statement).of(Part::Brokers)
     }
 
     pub fn card(&self, role: Role) -> Card {
@@ -59,10 +89,10 @@ impl<'a> Instant<'a> {
         let member = |id: &NodeId| Member {
             node: Node::Broker(*id),
             name: id.to_string(),
-            process: self.probe.process(*id),
+            trouble: self.process_note(*id),
             is_active: false,
         };
-        let title = Note::plain(Tone::Ink, self.words().other_brokers);
+        let title = Note::name(Tone::Ink, self.words().other_brokers_wordings());
         Card {
             node: None,
             title,
@@ -89,7 +119,7 @@ impl<'a> Instant<'a> {
         if let Some(first) = name.get_mut(..1).filter(|_| self.flow.lang == crate::Lang::En) {
             first.make_ascii_uppercase();
         }
-        Note::plain(Tone::Ink, name)
+        Note::name(Tone::Ink, name)
     }
 
     /// The partition's name, or its topic's if that has no other.
@@ -98,11 +128,11 @@ impl<'a> Instant<'a> {
         let is_only =
             names.history.partitions.iter().filter(|other| other.topic == own.topic).count() == 1;
         let name = if is_only {
-            self.words().topic(names.topic(own.topic))
+            self.words().topic_wordings(names.topic(own.topic))
         } else {
-            names.partition(own.partition)
+            names.partition(own.partition).into()
         };
-        Note::plain(Tone::Ink, name).or(&self.words().partition(&own.index.to_string()))
+        Note::name(Tone::Ink, name).or(self.words().partition(&own.index.to_string()))
     }
 
     pub fn shows(&self, part: Part) -> bool {
@@ -144,33 +174,28 @@ impl<'a> Instant<'a> {
     }
 
     /// The note on a process that doesn't simply run.
-    pub fn process_note(&self, process: Process) -> Option<Note> {
-        let words = self.names().words;
-        let (tone, text) = match process {
-            Process::Down => (Tone::Bad, words.down),
-            Process::Paused => (Tone::Warn, words.paused),
-            Process::Starting => (Tone::Warn, words.starting),
-            Process::Stopping => (Tone::Warn, words.stopping),
+    pub fn process_note(&self, node: NodeId) -> Option<Note> {
+        let process = self.probe.process(node);
+        let tone = match process {
             Process::Running => return None,
+            Process::Down => Tone::Bad,
+            Process::Paused | Process::Starting | Process::Stopping => Tone::Warn,
         };
-        Some(Note::new(Rank::Harm, tone, text).of(Part::Brokers))
+        Some(self.note(Rank::Harm, tone, OfNode::Process(process).of(node)).of(Part::Brokers))
     }
 
     /// What a broker is in every partition.
     pub fn broker_state(&self, id: NodeId) -> Note {
-        self.process_note(self.probe.process(id))
-            .unwrap_or_else(|| Note::plain(Tone::Muted, self.words().running))
+        let running = || self.figure(Tone::Muted, OfNode::Process(Process::Running).of(id));
+        self.process_note(id).unwrap_or_else(running)
     }
 
-    /// `None` once the timer has run out. `words` gets the time that is left.
-    pub(super) fn countdown(
-        &self,
-        timer: Countdown,
-        words: &dyn Fn(&str) -> String,
-    ) -> Option<Note> {
+    /// The note on a timer; `None` once that has run out.
+    pub(super) fn countdown(&self, timer: Countdown, statement: Statement) -> Option<Note> {
         let left = timer.end().since(self.now.time.min(timer.end())).0;
-        let note = Note::new(Rank::Timer, Tone::Warn, words(&seconds(left.div_ceil(SECOND / 10))));
-        (left > 0)
-            .then_some(Note { left: Some(left as f64 / timer.length.0.max(left) as f64), ..note })
+        (left > 0).then(|| Note {
+            left: Some(left as f64 / timer.length.0.max(left) as f64),
+            ..self.note(Rank::Timer, Tone::Warn, statement)
+        })
     }
 }

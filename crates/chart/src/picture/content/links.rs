@@ -1,37 +1,37 @@
 //! Links that are cut or slow, and how long it is until the script ends a fault.
 
 use super::{Instant, Note, Rank};
+use crate::claims::{OfNode, OfReplica, Peer, Statement};
 use crate::look::Tone;
 use crate::picture::parts::Part;
-use crate::scale::length_label;
 use highwater_protocol::{Micros, NodeId, Time};
-use highwater_sim::probe::{Countdown, LinkState};
+use highwater_sim::ledger::Interval;
+use highwater_sim::probe::Countdown;
 use highwater_sim::schedule::{Endpoint, LinkSpec};
 use highwater_sim::{Action, Process};
-use highwater_words::bytes;
 
 /// A link with less latency than this is not worth a note.
 const SLOW_LINK: Micros = Micros::from_millis(10);
 
 impl Instant<'_> {
-    /// What is wrong with the link to a node of this `name`. A speed that the script only declares
-    /// is no fault.
-    pub(super) fn link_note(&self, link: LinkState, name: &str) -> Option<Note> {
-        let words = self.words();
+    /// What is wrong with a node's link. A speed that the script only declares is no fault.
+    pub(super) fn link_note(&self, node: NodeId, peer: Peer) -> Option<Note> {
+        let link = self.probe.link(node, peer.id());
         if link.is_cut {
-            return Some(Note::new(Rank::Harm, Tone::Bad, words.cut_off(name)).of(Part::Roles));
+            return Some(
+                self.note(Rank::Harm, Tone::Bad, OfNode::CutFrom(peer).of(node)).of(Part::Roles),
+            );
         }
         let speed = match link.latency >= SLOW_LINK {
-            true => length_label(link.latency),
-            false => format!("{}/s", bytes(link.bandwidth?)),
+            true => OfNode::Latency(peer, link.latency),
+            false => OfNode::Bandwidth(peer, link.bandwidth?),
         };
         let is_fault = self.actions().any(|(time, action)| {
             time <= self.now.time && matches!(action, Action::Slow(_, to) if *to == link.latency)
         });
-        let text = words.slow_link(name, &speed);
         Some(match is_fault {
-            true => Note::new(Rank::Cause, Tone::Warn, text).of(Part::Roles),
-            false => Note::new(Rank::Detail, Tone::Muted, text),
+            true => self.note(Rank::Cause, Tone::Warn, speed.of(node)).of(Part::Roles),
+            false => self.note(Rank::Detail, Tone::Muted, speed.of(node)),
         })
     }
 
@@ -57,10 +57,10 @@ impl Instant<'_> {
         let (from, to) = (states.get(next.checked_sub(1)?)?, states.get(next)?);
         match (from.1, to.1) {
             (Process::Down, Process::Starting | Process::Running) => {
-                self.until((from.0, to.0), &|left| self.words().starts_in(left))
+                self.until((from.0, to.0), &|timer| OfNode::StartsIn(timer).of(id))
             }
             (Process::Paused, Process::Running) => {
-                self.until((from.0, to.0), &|left| self.words().resumes_in(left))
+                self.until((from.0, to.0), &|timer| OfNode::ResumesIn(timer).of(id))
             }
             _ => None,
         }
@@ -85,11 +85,20 @@ impl Instant<'_> {
             Action::HealAll => Some((time, true)),
             _ => None,
         })?;
-        self.until((since, until), &|left| self.words().heals_in(left)).filter(|_| is_whole)
+        let statement = |timer| OfReplica::HealsIn(other, timer).of(one);
+        is_whole.then(|| self.until((since, until), &statement))?
     }
 
-    fn until(&self, (since, end): (Time, Time), words: &dyn Fn(&str) -> String) -> Option<Note> {
-        let note = self.countdown(Countdown { since, length: end.since(since) }, words)?;
-        Some(Note { rank: Rank::Figure, tone: Tone::Muted, ..note })
+    fn until(
+        &self,
+        (since, end): Interval,
+        statement: &dyn Fn(Countdown) -> Statement,
+    ) -> Option<Note> {
+        let timer = Countdown { since, length: end.since(since) };
+        Some(Note {
+            rank: Rank::Figure,
+            tone: Tone::Muted,
+            ..self.countdown(timer, statement(timer))?
+        })
     }
 }

@@ -1,9 +1,10 @@
 //! One partition at one instant: a row for each replica, its lines, and who writes to it.
 
-use super::{Bracket, Fetch, Instant, Log, Note, Rank, Row, State, Write};
+use super::{Bracket, Instant, Log, Note, Rank, Row, Source, State, Write};
 use crate::look::Tone;
 use crate::picture::Motion;
 
+use crate::claims::{OfLog, OfReplica, Peer};
 use crate::picture::facts::cast::Refusal;
 use crate::picture::pace::SECOND;
 use crate::picture::parts::Part;
@@ -12,7 +13,6 @@ use crate::picture::trips::{Kind, Trip};
 use crate::readout::ReplicaReadout;
 use highwater_protocol::{Micros, NodeId, Offset};
 use highwater_sim::Process;
-use highwater_words::count;
 
 /// With more records in a second of the reader's, offsets can't be read.
 const READABLE_RATE: i64 = 5;
@@ -33,6 +33,9 @@ impl Instant<'_> {
         let is_shown = |own: &&ReplicaReadout| !is_collapsed || self.now.leader == Some(own.broker);
         log.rows =
             self.now.replicas.iter().filter(is_shown).map(|own| self.row(own, trips)).collect();
+        if self.shows(Part::Lost) {
+            self.mark_replaced(&mut log);
+        }
         if self.shows(Part::Details) {
             self.mark_transactions(&mut log);
             self.mark_failures(&mut log);
@@ -43,7 +46,7 @@ impl Instant<'_> {
             self.add_readers(&mut log);
         }
         if self.shows(Part::Lost) {
-            self.mark_losses(&mut log);
+            self.mark_losses(&mut log, trips);
             self.mark_truncations(&mut log);
         }
         for row in &mut log.rows {
@@ -80,17 +83,9 @@ impl Instant<'_> {
     }
 
     fn high_watermark(&self) -> Option<(Offset, Note)> {
-        let (words, offset) = (self.words(), self.now.high_watermark.unwrap_or(0));
-        // Groups and transactions commit too.
-        let is_ambiguous = !self.now.groups.is_empty()
-            || self.cast.program.is_some()
-            || self.run.history().last_stable(self.facts.partition).is_some();
-        let text = if is_ambiguous {
-            words.line_mark(&count(offset))
-        } else {
-            words.line_committed(&count(offset))
-        };
-        self.shows(Part::HighWatermark).then(|| (offset, Note::plain(Tone::Ink, text)))
+        let offset = self.now.high_watermark.unwrap_or(0);
+        self.shows(Part::HighWatermark)
+            .then(|| (offset, self.figure(Tone::Ink, OfLog::HighWatermark(offset))))
     }
 
     fn row(&self, replica: &ReplicaReadout, trips: &[Trip]) -> Row {
@@ -114,7 +109,7 @@ impl Instant<'_> {
             end,
             spans,
             former_end: end,
-            fetch: None,
+            source: self.source(replica, trips),
             behind: None,
             alone: None,
             notes: self.replica_notes(replica),
@@ -122,11 +117,7 @@ impl Instant<'_> {
         if let Some(leader) =
             self.now.leader.filter(|_| !row.leads && !is_away && replica.band.is_some())
         {
-            self.follow(&mut row, leader, trips);
-        }
-        // Their copies would cover the measure.
-        if gets_records && !self.shows(Part::Details) {
-            row.behind = None;
+            self.follow(&mut row, leader);
         }
         row
     }
@@ -146,55 +137,73 @@ impl Instant<'_> {
         }
     }
 
-    /// Adds a follower's fetch, and how far behind it is.
-    fn follow(&self, row: &mut Row, leader: NodeId, trips: &[Trip]) {
-        let (words, id) = (self.words(), row.broker);
-        let link = self.probe.link(id, leader);
+    /// The broker that a follower takes for the leader, if that serves it or a cut is in the way.
+    fn source(&self, replica: &ReplicaReadout, trips: &[Trip]) -> Option<Source> {
+        let (id, partition) = (replica.broker, self.facts.partition);
+        let works = |id| {
+            let mut replicas = self.now.replicas.iter().filter(|own| own.broker == id);
+            self.serves(id) && replicas.any(|own| own.state.is_some_and(|it| !it.offline))
+        };
+        if !works(id) || replica.band.is_none() || self.probe.acts_as_leader(id, partition) {
+            return None;
+        }
+        let is_cut = |broker| self.probe.link(id, broker).is_cut;
+        let known = self.probe.leader_known_to(id, partition);
+        let known = known.filter(|it| works(*it) && self.probe.acts_as_leader(*it, partition));
+        let broker = known.or(self.now.leader.filter(|it| works(*it) && is_cut(*it)))?;
+        let asks = |trip: &Trip| {
+            (trip.kind, trip.from, trip.to)
+                == (Kind::Confirm, Party::Broker(id), Party::Broker(broker))
+        };
+        let is_asked =
+            trips.iter().any(asks) && replica.log_end_offset > Some(0) && self.blur() == 0;
+        Some(Source { broker, is_cut: is_cut(broker), is_asked: is_asked && !is_cut(broker) })
+    }
+
+    /// Adds how far behind a follower is, and why.
+    fn follow(&self, row: &mut Row, leader: NodeId) {
+        let id = row.broker;
+        let note =
+            |rank, tone, value: OfReplica| self.note(rank, tone, value.of(id)).of(Part::Brokers);
         let leader_end = |time| {
             self.history().replica(leader).and_then(|own| own.log_end_offset.at(time)).unwrap_or(0)
         };
         let ahead = self.steady(leader_end(self.now.time));
-        let is_late =
-            link.is_cut || !self.serves(id) || row.end < leader_end(self.ago(self.usual_wait()));
-        let fetches = self.serves(id) && !self.probe.acts_as_leader(id, self.facts.partition);
-        if is_late && row.end < ahead && (fetches || !self.serves(id)) {
-            let note = Note::new(Rank::Cost, Tone::Warn, words.behind(&count(ahead - row.end)));
-            row.behind = Some(Bracket { offsets: row.end..ahead, note: note.of(Part::Brokers) });
+        let is_late = self.probe.link(id, leader).is_cut
+            || !self.serves(id)
+            || row.end < leader_end(self.ago(self.usual_wait()));
+        if is_late && row.end < ahead && !self.is_zombie(id) {
+            let behind = note(Rank::Cost, Tone::Warn, OfReplica::Behind(ahead - row.end));
+            row.behind = Some(Bracket { offsets: row.end..ahead, note: behind });
             let holds_back = self.now.isr.contains(&id)
                 && self.now.high_watermark == Some(row.end)
                 && self.serves(leader);
             // The whole picture says that in the leader's row.
             if holds_back && !self.shows(Part::Details) {
-                row.notes.push(Note::plain(Tone::Warn, words.holds_back).of(Part::HighWatermark));
+                let holds = note(Rank::Figure, Tone::Warn, OfReplica::HoldsHighWatermark);
+                row.notes.push(holds.of(Part::HighWatermark));
             }
         }
-        if link.is_cut && fetches {
-            row.fetch = Some(Fetch { leader, is_cut: true });
-            row.notes.push(Note::new(Rank::Harm, Tone::Bad, words.fetch_cut).of(Part::Brokers));
-            return row.notes.extend(self.heal_note(id, leader));
+        if let Some(Source { broker, is_cut: true, .. }) = row.source {
+            // An isolated leader has the note, since the fault is its own.
+            let rank = if self.is_isolated(broker) { Rank::Detail } else { Rank::Harm };
+            row.notes.push(note(rank, Tone::Bad, OfReplica::FetchCut(broker)));
+            return row.notes.extend(self.heal_note(id, broker));
         }
         let is_behind = row.behind.is_some() || !self.now.isr.contains(&id);
         // Without a working leader, a declared latency explains nothing.
         let is_served = self.serves(leader);
         let least = if is_behind && is_served { Rank::Cost } else { Rank::Detail };
-        row.notes.extend(
-            self.link_note(link, words.the_leader)
-                .map(|note| Note { rank: note.rank.min(least), ..note }),
-        );
-        let asks = |trip: &Trip| {
-            (trip.kind, trip.from, trip.to)
-                == (Kind::Confirm, Party::Broker(id), Party::Broker(leader))
-        };
-        if trips.iter().any(asks) && row.end > 0 && self.blur() == 0 {
-            row.fetch = Some(Fetch { leader, is_cut: false });
-            // Said only where it can be followed, unless a figure is about fetches.
-            let is_slow = !matches!(self.motion, Motion::Playing(pace) if pace.rate >= SECOND / 4);
-            let is_calm =
-                leader_end(self.now.time) - leader_end(self.ago(Micros(SECOND))) <= READABLE_RATE;
-            if is_slow && is_calm && is_served || !self.shows(Part::Details) {
-                row.notes.push(Note::plain(Tone::Accent, words.asks_for(&count(row.end))));
-                row.notes.push(Note::plain(Tone::Muted, words.so_confirms(&count(row.end - 1))));
-            }
+        let link = self.link_note(id, Peer::Leader(leader));
+        row.notes.extend(link.map(|note| Note { rank: note.rank.min(least), ..note }));
+        // Said only where it can be followed, unless a figure is about fetches.
+        let is_slow = !matches!(self.motion, Motion::Playing(pace) if pace.rate >= SECOND / 4);
+        let is_calm =
+            leader_end(self.now.time) - leader_end(self.ago(Micros(SECOND))) <= READABLE_RATE;
+        let is_readable = is_slow && is_calm && is_served || !self.shows(Part::Details);
+        if row.source.is_some_and(|source| source.is_asked) && is_readable {
+            row.notes.push(note(Rank::Figure, Tone::Accent, OfReplica::AsksFor(row.end)));
+            row.notes.push(note(Rank::Figure, Tone::Muted, OfReplica::Confirms(row.end - 1)));
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::look::Tone;
 use crate::picture::parts::Part;
+use highwater_words::Wordings;
 
 /// What a note is about, the most urgent first. Where room is short, the last ones are left out.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -22,20 +23,16 @@ pub struct Note {
     pub rank: Rank,
     pub part: Part,
     pub tone: Tone,
-    /// Its wordings with `|` between them, the longest first.
-    pub texts: String,
+    pub wordings: Wordings,
     /// How much of a countdown is left, from 0 to 1.
     pub left: Option<f64>,
 }
 
 impl Note {
-    pub fn new(rank: Rank, tone: Tone, texts: impl Into<String>) -> Note {
-        Note { rank, part: Part::Details, tone, texts: texts.into(), left: None }
-    }
-
-    /// A name or a figure that every picture may have.
-    pub fn plain(tone: Tone, texts: impl Into<String>) -> Note {
-        Note::new(Rank::Figure, tone, texts).of(Part::Brokers)
+    /// A name or a heading. Any other note is a claim, which an [`Instant`](super::Instant) makes.
+    pub fn name(tone: Tone, wordings: impl Into<Wordings>) -> Note {
+        let wordings = wordings.into();
+        Note { rank: Rank::Figure, part: Part::Brokers, tone, wordings, left: None }
     }
 
     /// The same, for a picture that has this part.
@@ -44,22 +41,16 @@ impl Note {
     }
 
     pub fn longest(&self) -> &str {
-        self.texts.split('|').next().unwrap_or_default()
+        self.wordings.longest()
     }
 
     /// The same with each wording changed.
     pub fn reworded(&self, change: &dyn Fn(&str) -> String) -> Note {
-        let texts: Vec<String> = self.texts.split('|').map(change).collect();
-        Note { texts: texts.join("|"), ..*self }
+        Note { wordings: self.wordings.reworded(change), ..*self }
     }
 
     /// The same with shorter wordings to fall back on.
-    pub fn or(self, texts: &str) -> Note {
-        Note { texts: format!("{}|{texts}", self.texts), ..self }
+    pub fn or(self, shorter: impl Into<Wordings>) -> Note {
+        Note { wordings: self.wordings.or(shorter), ..self }
     }
-}
-
-/// Tenths of a second as `0.8 s` or `3.0 s`. The decimal stays, so a running figure doesn't jump.
-pub fn seconds(tenths: u64) -> String {
-    format!("{}.{} s", tenths / 10, tenths % 10)
 }

@@ -2,15 +2,16 @@
 
 use super::records::{bounds, joined, size};
 use super::{Bracket, Instant, Log, Note, Rank, Reading, State};
+use crate::claims::{Client, OfGroup, OfReader, OfReplica};
 use crate::look::Tone;
 use crate::picture::facts::cast::Reader;
-use crate::picture::moments::skip_cause;
+use crate::picture::parts::Part;
 use crate::program::commits;
 use highwater_protocol::{Offset, Time};
 use highwater_sim::Series;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Offsets, Repeat};
-use highwater_words::count;
+
 use std::ops::Range;
 
 fn ranges(offsets: &Offsets, end: Offset) -> impl Iterator<Item = Range<Offset>> {
@@ -32,14 +33,15 @@ impl Instant<'_> {
                         self.names().group(id.0.into())
                     });
                 let named = note.reworded(&|text| self.names().words.says(name, text));
-                let note = if self.cast.readers.len() > 1 { named.or(&note.texts) } else { note };
+                let note = if self.cast.readers.len() > 1 { named.or(note.wordings) } else { note };
                 reading.misread.push(Bracket { offsets, note });
             }
             let member = self.member_at_work(reader);
             let source = self.probe.read_replica(self.consumer_node(member), self.facts.partition);
             if let Some(row) = log.rows.iter_mut().find(|row| Some(row.broker) == source) {
-                let text = self.words().reads_here(self.names().consumer(member.into()));
-                row.notes.push(Note { rank: Rank::Cause, ..Note::plain(Tone::Reader, text) });
+                let note =
+                    self.note(Rank::Cause, Tone::Reader, OfReplica::ReadBy(member).of(row.broker));
+                row.notes.push(note.of(Part::Brokers));
             }
             log.readers.push(reading);
         }
@@ -48,53 +50,48 @@ impl Instant<'_> {
             let committed = offset.map(|offset| self.committed(group, offset));
             log.readers.push(Reading {
                 committed,
-                lag: offset.and_then(|it| self.lag(it)),
+                lag: offset.and_then(|it| self.lag(Client::Group(group), it, false)),
                 ..Reading::default()
             });
         }
     }
 
     fn committed(&self, group: usize, offset: Offset) -> (Offset, Note) {
-        // A program chooses its groups' names, and `|` stands between the wordings of a note.
-        let name = self.names().group(group).replace('|', "¦");
-        (
-            self.steady(offset),
-            Note::plain(Tone::Reader, self.words().pointer_commit(&name, &count(offset))),
-        )
+        let others = commits(self.run.history(), self.facts.partition).len();
+        let value = OfGroup::Committed(offset, self.cast.readers.len() + others > 1);
+        (self.steady(offset), self.figure(Tone::Reader, value.of(group)))
     }
 
-    fn lag(&self, from: Offset) -> Option<Bracket> {
-        let offsets = self.steady(from)..self.now.high_watermark?;
+    fn lag(&self, client: Client, from: Offset, is_held: bool) -> Option<Bracket> {
+        let offsets =
+            Some(self.steady(from)..self.now.high_watermark?).filter(|it| !it.is_empty())?;
         let lag = offsets.end.abs_diff(from);
-        let note = Note::new(
-            self.rank_of(Kind::Behind, lag),
-            Tone::Reader,
-            self.words().lag_of(&count(lag)),
-        );
-        (!offsets.is_empty()).then_some(Bracket { offsets, note })
+        let value = if is_held { OfReader::HeldBack(from, lag) } else { OfReader::Lag(from, lag) };
+        let note = self.note(self.rank_of(Kind::Behind, lag), Tone::Reader, value.of(client));
+        Some(Bracket { offsets, note })
     }
 
     fn reading(&self, reader: &Reader) -> Reading {
-        let (words, group, member) =
-            (self.words(), self.group_now(reader), self.member_at_work(reader));
-        let (name, node) = (self.names().consumer(member.into()), self.consumer_node(member));
+        let (group, member) = (self.group_now(reader), self.member_at_work(reader));
         // The position is that of whoever worked last. With two at work, it has the group's name.
         let shared = reader.group.filter(|_| self.straggler(reader).is_some());
-        let name = shared.map_or(name, |id| self.names().group(id.0.into()));
+        let name = shared
+            .map_or(self.names().consumer(member.into()), |id| self.names().group(id.0.into()));
+        let (client, who) = (reader.client(), shared.is_none().then_some(member));
         let position = match group {
             Some(group) => group.position.filter(|_| group.member.is_some()),
             None => self.now.positions[usize::from(member)].or(self.held_at(reader)),
         };
         let committed = group.and_then(|group| group.committed_offset);
         let trouble = self
-            .process_note(self.probe.process(node))
+            .process_note(self.consumer_node(member))
             .or_else(|| self.source_note(reader).filter(|note| note.tone == Tone::Bad));
         let label = |offset: Offset| match &trouble {
             Some(note) => note.reworded(&|text| self.names().words.says(name, text)).or(name),
             None if self.is_out(&reader.outages) => {
-                Note::plain(Tone::Reader, words.pointer_waits(name))
+                self.figure(Tone::Reader, OfReader::Waits(who).of(client))
             }
-            None => Note::plain(Tone::Reader, words.pointer_position(name, &count(offset))),
+            None => self.figure(Tone::Reader, OfReader::Position(offset, who).of(client)),
         };
         // The verdict counts what a group has yet to process. Kafka's tools count from its commit.
         let from = if self.is_about(Kind::Behind) {
@@ -102,12 +99,6 @@ impl Instant<'_> {
         } else {
             committed.or(position)
         };
-        let mut lag = from.and_then(|from| self.lag(from));
-        if let Some(lag) =
-            lag.as_mut().filter(|lag| self.held_at(reader) == Some(lag.offsets.start))
-        {
-            lag.note.texts = words.held_back(&count(lag.offsets.end - lag.offsets.start));
-        }
         Reading {
             members: reader.members.clone(),
             position: position.map(|offset| (self.steady(offset), label(offset))),
@@ -115,7 +106,7 @@ impl Instant<'_> {
                 .group
                 .zip(committed)
                 .map(|(id, offset)| self.committed(id.0.into(), offset)),
-            lag,
+            lag: from.and_then(|from| self.lag(client, from, self.held_at(reader) == Some(from))),
             misread: Vec::new(),
         }
     }
@@ -131,8 +122,8 @@ impl Instant<'_> {
     }
 
     fn skipped(&self, reader: &Reader) -> Option<(Vec<Range<Offset>>, State, Note)> {
-        let (words, time) = (self.words(), self.now.time);
-        if reader.group.is_none() {
+        let time = self.now.time;
+        let Some(group) = reader.group else {
             let until = |time| {
                 joined(
                     reader.missed.iter().filter(|it| it.0 <= time).map(|it| it.1..it.2).collect(),
@@ -140,42 +131,37 @@ impl Instant<'_> {
             };
             let (past, rank) =
                 (until(time), self.rank_of(Kind::Missed, size(&until(self.run.now()))));
-            let note = Note::new(rank, Tone::Reader, words.never_read(&count(size(&past))));
-            return Some((past, State::Skipped, note));
-        }
+            let missed = OfReader::Missed(Some(size(&past)).filter(|it| *it > 0)?);
+            return Some((
+                past,
+                State::Skipped,
+                self.note(rank, Tone::Reader, missed.of(reader.client())),
+            ));
+        };
         let past = reader.skipped.iter().filter(|skip| skip.time <= time);
-        let cause = skip_cause(words, past.clone().next_back()?.cause);
+        let cause = past.clone().next_back()?.cause;
         let all: Vec<_> = past.flat_map(|skip| ranges(&skip.offsets, Offset::MAX)).collect();
         let rank =
             self.rank_of(Kind::Skipped, reader.skipped.iter().map(|it| it.offsets.count()).sum());
-        let note = Note::new(
-            rank,
-            crate::harm::tone(Kind::Skipped),
-            words.skipped_here(&count(size(&all)), cause),
-        );
+        let value = OfGroup::Skipped(size(&all), cause).of(group.0.into());
+        let note = self.note(rank, crate::harm::tone(Kind::Skipped), value);
         Some((joined(all), State::Skipped, note))
     }
 
     fn repeated(&self, reader: &Reader) -> Option<(Vec<Range<Offset>>, State, Note)> {
         let last = reader.repeated.iter().rfind(|own| own.times.0 <= self.now.time)?;
-        let [before, after] =
-            [last.earlier.0, last.start.consumer].map(|it| self.names().consumer(it.into()));
-        let (words, all) = (self.words(), self.repeated_so_far(reader));
-        let (figure, all) = (size(&all), joined(all));
-        let text = match figure == size(&all) {
-            true if before != after && reader.repeated.len() == 1 => {
-                format!(
-                    "{}|{}",
-                    words.twice_by(&count(figure), before, after),
-                    words.twice(&count(figure))
-                )
-            }
-            true => words.twice(&count(figure)),
-            false => words.again(&count(figure)),
-        };
+        let members = [last.earlier.0, last.start.consumer];
+        let by = Some(members).filter(|[one, other]| one != other && reader.repeated.len() == 1);
+        let all = self.repeated_so_far(reader);
+        let (records, all) = (Some(size(&all)).filter(|it| *it > 0)?, joined(all));
+        let value = OfGroup::Repeated { records, is_twice: records == size(&all), by };
         let rank =
             self.rank_of(Kind::Repeated, reader.repeated.iter().map(|it| it.offsets.count()).sum());
-        Some((all, State::Repeated, Note::new(rank, Tone::Reader, text)))
+        Some((
+            all,
+            State::Repeated,
+            self.note(rank, Tone::Reader, value.of(reader.group?.0.into())),
+        ))
     }
 
     /// The offsets that a group has processed again, as often as it has.

@@ -1,112 +1,108 @@
 //! The cards of the producers.
 
 use super::waits::WAIT;
-use super::{Card, Instant, Note, Rank, seconds};
+use super::{Card, Instant, Note, Rank};
+use crate::claims::{OfProducer, Peer};
 use crate::look::Tone;
 use crate::picture::facts::cast::Writer;
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
-use crate::scale::length_label;
 
 use highwater_protocol::{Acks, Micros};
 use highwater_sim::Series;
-use highwater_words::count;
+use highwater_sim::waits::Waiter;
 
 impl Instant<'_> {
     pub(super) fn producer(&self, writer: &Writer) -> Card {
         let (node, name) =
             (Node::Producer(writer.producer), self.names().producer(writer.producer.into()));
         let mut notes = self.producer_notes(writer);
-        let refusal =
-            writer.refusals.iter().find(|it| (it.during.0..it.during.1).contains(&self.now.time));
-        notes.extend(refusal.map(|it| {
-            Note::new(Rank::Cause, Tone::Bad, self.words().refused_with(it.error.name()))
-                .of(Part::Acks)
-        }));
+        notes.extend(self.error_note(writer).map(|note| note.of(Part::Acks)));
         Card { node: Some(node), title: self.title(node).or(name), members: Vec::new(), notes }
     }
 
+    /// The error that a broker is answering with, or else that of the last failed write.
+    fn error_note(&self, writer: &Writer) -> Option<Note> {
+        let (index, time) = (usize::from(writer.producer), self.now.time);
+        let refusal = writer.refusals.iter().find(|it| (it.during.0..it.during.1).contains(&time));
+        let (rank, value) = match refusal {
+            Some(refusal) => (Rank::Harm, OfProducer::Refused(refusal.error)),
+            None => (
+                Rank::Cause,
+                OfProducer::LastError(writer.errors.iter().rfind(|it| it.0 <= time)?.1),
+            ),
+        };
+        Some(self.note(rank, Tone::Bad, value.of(index)))
+    }
+
     fn producer_notes(&self, writer: &Writer) -> Vec<Note> {
-        let (words, index) = (self.words(), usize::from(writer.producer));
-        let (spec, now) = (&self.run.schedule().producers[index], self.now.producers[index]);
-        let node = self.run.producer_node(index);
-        let mut notes: Vec<Note> =
-            self.process_note(self.probe.process(node)).into_iter().collect();
-        let elsewhere = writer.elsewhere.map(|it| words.writes_to(&self.names().partition(it)));
-        notes.extend(elsewhere.map(|text| Note::new(Rank::Cause, Tone::Muted, text)));
+        let (index, partition) = (usize::from(writer.producer), writer.partition);
+        let note = |rank, tone, value: OfProducer| self.note(rank, tone, value.of(index));
+        let (config, node) =
+            (&self.run.schedule().producers[index].config, self.run.producer_node(index));
+        let mut notes = Vec::from_iter(self.process_note(node));
+        notes.extend(
+            writer.elsewhere.map(|it| note(Rank::Cause, Tone::Muted, OfProducer::WritesTo(it))),
+        );
         // Weaker acknowledgements are often the cause.
-        let rank = if spec.config.acks == Acks::All { Rank::Figure } else { Rank::Cause };
-        let acks =
-            || Note::new(rank, Tone::Muted, format!("acks={}", spec.config.acks)).of(Part::Acks);
+        let rank = if config.acks == Acks::All { Rank::Figure } else { Rank::Cause };
+        let acks = || note(rank, Tone::Muted, OfProducer::Acks(config.acks)).of(Part::Acks);
         notes.push(self.transaction_note(index).unwrap_or_else(acks));
-        let acknowledged = words.acknowledged(&count(now.acknowledged));
-        notes.push(Note::new(Rank::Figure, Tone::Muted, acknowledged).of(Part::Acks));
-        if let Some(here) = self.probe.keys_in(node, writer.partition) {
-            notes.push(Note::new(
-                Rank::Detail,
-                Tone::Muted,
-                words.keys(
-                    &count(here),
-                    &count(spec.config.keys),
-                    &self.names().partition(writer.partition),
-                ),
-            ));
+        let acknowledged = OfProducer::Acknowledged(self.now.producers[index].acknowledged);
+        notes.push(note(Rank::Figure, Tone::Muted, acknowledged).of(Part::Acks));
+        if let Some(here) = self.probe.keys_in(node, partition) {
+            let keys = OfProducer::Keys { partition, here, all: config.keys.into() };
+            notes.push(note(Rank::Detail, Tone::Muted, keys));
         }
-        if let Some(member) = spec.config.input {
-            notes.push(Note::new(
-                Rank::Cost,
-                Tone::Muted,
-                words.output_of(self.names().consumer(member.into())),
-            ));
-        }
-        if let Some((_, late, before)) =
-            self.facts.copies.overtaken[index].filter(|own| own.0 <= self.now.time)
-        {
-            notes.push(Note::new(
-                Rank::Detail,
-                Tone::Warn,
-                words.written_after(&count(late), &count(before)),
-            ));
+        notes
+            .extend(config.input.map(|it| note(Rank::Cost, Tone::Muted, OfProducer::OutputOf(it))));
+        let overtaken = self.facts.copies.overtaken[index].filter(|own| own.0 <= self.now.time);
+        if let Some((_, late, before)) = overtaken {
+            notes.push(note(Rank::Detail, Tone::Warn, OfProducer::WrittenAfter(late, before)));
         }
         if !self.facts.copies.odd.is_empty() {
-            notes.push(match spec.config.enable_idempotence {
-                true => Note::new(Rank::Cost, Tone::Muted, words.idempotent),
-                false => Note::new(Rank::Cause, Tone::Ink, words.not_idempotent),
+            notes.push(match config.enable_idempotence {
+                true => note(Rank::Cost, Tone::Muted, OfProducer::Idempotent(true)),
+                false => note(Rank::Cause, Tone::Ink, OfProducer::Idempotent(false)),
             });
         }
         let lost = self.flow.losses.count_at(self.run, self.now.time, &|own, _| own == index);
-        if lost > 0
-            && (self.facts.cast.writers.iter().filter(|own| own.elsewhere.is_none()).count() > 1
-                || self.cast.program.is_some())
-        {
-            notes.push(Note::new(Rank::Harm, Tone::Bad, words.lost(&count(lost))));
+        let here = self.facts.cast.writers.iter().filter(|own| own.elsewhere.is_none());
+        if lost > 0 && (here.count() > 1 || self.cast.program.is_some()) {
+            notes.push(note(Rank::Harm, Tone::Bad, OfProducer::Lost(lost)));
         }
         notes.extend(self.unacknowledged_notes(index));
         notes.extend(self.latency_note(index));
         // That holds for the figures above, and not for the outage.
         if writer.is_shared {
-            notes.push(Note::new(Rank::Detail, Tone::Muted, words.all_partitions));
+            notes.push(self.all_partitions(Rank::Detail));
         }
-        notes.extend(self.outage_note(&writer.outages, &|time| words.no_writes(time)));
+        notes.extend(self.outage_note(
+            Waiter::Producer(writer.producer),
+            partition,
+            &writer.outages,
+        ));
         notes.extend(self.wait_note(node, Rank::Cause));
-        let link = self.leader_of(writer.partition).filter(|_| writer.elsewhere.is_none());
-        let link = link.map(|leader| self.probe.link(node, leader));
-        notes.extend(link.and_then(|link| self.link_note(link, words.the_leader)));
+        let leader = self.leader_of(partition).filter(|_| writer.elsewhere.is_none());
+        notes.extend(leader.and_then(|leader| self.link_note(node, Peer::Leader(leader))));
         notes
+    }
+
+    pub(super) fn all_partitions(&self, rank: Rank) -> Note {
+        Note { rank, ..Note::name(Tone::Muted, self.words().all_partitions).of(Part::Details) }
     }
 
     /// The records of a producer that wait, and those that have failed.
     fn unacknowledged_notes(&self, index: usize) -> impl Iterator<Item = Note> {
-        let (words, now, mut notes) = (self.words(), self.now.producers[index], Vec::new());
+        let (now, mut notes) = (self.now.producers[index], Vec::new());
         let answered = now.acknowledged + now.refused;
         let wait = self.wait(&self.run.history().producers[index].produced, answered);
         if wait >= WAIT {
-            let waiting = count(now.produced - answered);
-            let wait = length_label(Micros(wait.0 / 100_000 * 100_000));
-            notes.push(Note::new(Rank::Cost, Tone::Warn, words.waiting_for(&waiting, &wait)));
+            let waiting = OfProducer::Waiting(now.produced - answered, wait);
+            notes.push(self.note(Rank::Cost, Tone::Warn, waiting.of(index)));
         }
         if now.refused > 0 {
-            notes.push(Note::new(Rank::Cost, Tone::Bad, words.failed(&count(now.refused))));
+            notes.push(self.note(Rank::Cost, Tone::Bad, OfProducer::Failed(now.refused).of(index)));
         }
         notes.into_iter().map(|note| note.of(Part::Acks))
     }
@@ -114,19 +110,14 @@ impl Instant<'_> {
     /// How long the last acknowledged record took, while no other one waits.
     fn latency_note(&self, index: usize) -> Option<Note> {
         let now = self.now.producers[index];
-        if !self.shows(Part::Latency) || now.acknowledged != now.produced {
+        if !self.shows(Part::Latency) || now.acknowledged != now.produced || now.produced == 0 {
             return None;
         }
         let own = &self.run.history().producers[index];
         let last =
             |series: &Series| Some(series.get(series.count_until(self.now.time).checked_sub(1)?).0);
         let took = last(&own.acknowledged)?.since(last(&own.produced)?);
-        let time = match took.0 / 100_000 {
-            0 => length_label(took),
-            tenths => seconds(tenths),
-        };
-        let note = Note::new(Rank::Timer, Tone::Ink, self.words().took(&time));
-        Some(note.of(Part::Latency)).filter(|_| now.acknowledged > 0)
+        Some(self.note(Rank::Timer, Tone::Ink, OfProducer::Took(took).of(index)).of(Part::Latency))
     }
 
     /// How long ago the producer had more records than have an answer now. The oldest record

@@ -1,10 +1,10 @@
 //! The card of a real program. It has what the brokers saw, and nothing from inside the program.
 
 use super::{Card, Instant, Note, Rank};
+use crate::claims::{OfProgram, Peer, Statement};
 use crate::look::Tone;
 use crate::picture::facts::cast::Program;
 use crate::picture::rendered::Node;
-use highwater_words::{count, texts};
 
 impl Instant<'_> {
     pub(super) fn program(&self) -> Card {
@@ -15,26 +15,26 @@ impl Instant<'_> {
     }
 
     fn program_notes(&self, own: &Program) -> Vec<Note> {
-        let (words, x) = (self.words(), texts(self.flow.lang).cluster);
         let (history, id) = (&self.run.history().program, self.facts.partition);
-        let acknowledged =
-            words.acknowledged(&count(history.acknowledged.at(self.now.time).unwrap_or(0)));
-        let mut notes = vec![Note::new(Rank::Cause, Tone::Muted, acknowledged)];
+        let note = |rank, tone, value| self.note(rank, tone, Statement::Program(value));
+        let acknowledged = history.acknowledged.at(self.now.time).unwrap_or(0);
+        let mut notes = vec![note(Rank::Cause, Tone::Muted, OfProgram::Acknowledged(acknowledged))];
         let counts = [
-            (own.lost, Rank::Harm, Tone::Bad, words.lost(&count(own.lost))),
-            (own.refused, Rank::Cost, Tone::Warn, x.box_refused(&count(own.refused))),
-            (own.fetched, Rank::Cost, Tone::Muted, x.box_fetched(&count(own.fetched))),
+            (own.lost, Rank::Harm, Tone::Bad, OfProgram::Lost(own.lost)),
+            (own.refused, Rank::Cost, Tone::Warn, OfProgram::Refused(own.refused)),
+            (own.fetched, Rank::Cost, Tone::Muted, OfProgram::Fetched(own.fetched)),
         ];
         let counts = counts.into_iter().filter(|(all, ..)| *all > 0);
-        notes.extend(counts.map(|(_, rank, tone, text)| Note::new(rank, tone, text)));
+        notes.extend(counts.map(|(_, rank, tone, value)| note(rank, tone, value)));
         if !self.cast.is_whole
             && history.written.iter().chain(&history.read).any(|other| *other != id)
         {
-            notes.push(Note::new(Rank::Cost, Tone::Muted, words.all_partitions));
+            notes.push(self.all_partitions(Rank::Cost));
         }
         let ends = self.run.program_node().zip(self.now.leader);
-        let link = ends.map(|(program, leader)| self.probe.link(program, leader));
-        notes.extend(link.and_then(|link| self.link_note(link, words.the_leader)));
+        notes.extend(
+            ends.and_then(|(program, leader)| self.link_note(program, Peer::Leader(leader))),
+        );
         notes
     }
 }

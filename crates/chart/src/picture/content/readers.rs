@@ -2,6 +2,7 @@
 
 use super::records::size;
 use super::{Card, Instant, Member, Note, Rank};
+use crate::claims::{OfGroup, OfReader, Peer};
 use crate::look::Tone;
 use crate::picture::facts::cast::Reader;
 use crate::picture::parts::Part;
@@ -13,7 +14,6 @@ use highwater_protocol::wait::WaitKind;
 use highwater_sim::Process;
 use highwater_sim::ledger::{DELAY, SkipCause};
 use highwater_sim::probe::Countdown;
-use highwater_words::count;
 
 impl Instant<'_> {
     pub(super) fn reader(&self, reader: &Reader) -> Card {
@@ -43,49 +43,53 @@ impl Instant<'_> {
         let node = self.consumer_node(self.member_at_work(reader));
         let source =
             self.probe.read_replica(node, reader.partition).or(self.leader_of(reader.partition))?;
-        self.link_note(self.probe.link(node, source), &self.name(Node::Broker(source)))
+        self.link_note(node, Peer::Broker(source))
     }
 
     fn reading_notes(&self, reader: &Reader) -> impl Iterator<Item = Note> + use<> {
         let node = self.consumer_node(self.member_at_work(reader));
         let wait = self.stable_note(reader).or_else(|| self.wait_note(node, Rank::Cause));
-        let outage = self.outage_note(&reader.outages, &|time| self.words().stalled(time));
+        let outage = self.outage_note(reader.waiter(), reader.partition, &reader.outages);
         [self.source_note(reader), wait, outage].into_iter().flatten()
     }
 
     fn consumer(&self, reader: &Reader) -> Card {
         let index = reader.members[0];
-        let mut notes =
-            Vec::from_iter(self.process_note(self.probe.process(self.consumer_node(index))));
+        let mut notes = Vec::from_iter(self.process_note(self.consumer_node(index)));
         let read =
             self.run.history().consumers[usize::from(index)].read.at(self.now.time).unwrap_or(0);
-        notes.push(Note::plain(Tone::Muted, self.words().read(&count(read))));
+        notes.push(self.figure(Tone::Muted, OfReader::Read(read).of(reader.client())));
         notes.extend(self.reading_notes(reader));
         let (node, name) = (Node::Consumer(index), self.names().consumer(usize::from(index)));
         Card { node: Some(node), title: self.title(node).or(name), members: Vec::new(), notes }
     }
 
+    /// In the picture of the whole cluster, a group's card is about a partition of its own.
+    fn group_note(&self, reader: &Reader, rank: Rank, tone: Tone, value: OfGroup) -> Note {
+        let group = reader.group.map_or(0, |id| id.0.into());
+        self.note_in(reader.partition, rank, tone, value.of(group))
+    }
+
     fn group(&self, reader: &Reader, now: &GroupReadout) -> Card {
-        let (words, node) = (self.words(), Node::Group(now.group.0));
+        let note = |rank, tone, value| self.group_note(reader, rank, tone, value);
         let member = |index: &u16| Member {
             node: Node::Consumer(*index),
             name: self.names().consumer(usize::from(*index)).to_owned(),
-            process: self.probe.process(self.consumer_node(*index)),
+            trouble: self.process_note(self.consumer_node(*index)),
             is_active: now.member == Some(*index) && !self.cast.is_whole,
         };
-        let members = reader.members.iter().map(member).collect();
-        let figure = |value: Option<i64>| value.map_or_else(|| "–".to_owned(), count);
-        let offsets = words.offsets(&figure(now.position), &figure(now.committed_offset));
-        let mut notes = Vec::from_iter(
-            (!self.cast.is_whole)
-                .then(|| Note::new(Rank::Detail, Tone::Ink, offsets).of(Part::Consumers)),
-        );
+        let (members, mut notes) = (reader.members.iter().map(member).collect(), Vec::new());
+        if !self.cast.is_whole {
+            let offsets =
+                OfGroup::Offsets { position: now.position, committed: now.committed_offset };
+            notes.push(note(Rank::Detail, Tone::Ink, offsets).of(Part::Consumers));
+        }
         if now.lag.is_some_and(|lag| lag < 0) {
-            notes.push(Note::new(Rank::Cause, Tone::Bad, words.offset_beyond));
+            notes.push(note(Rank::Cause, Tone::Bad, OfGroup::OffsetBeyondEnd));
         }
         let own = &self.run.schedule().consumers[usize::from(reader.members[0])].config;
         if !own.commit_epoch && reader.skipped.iter().any(|it| it.cause == SkipCause::Replaced) {
-            notes.push(Note::new(Rank::Cause, Tone::Warn, words.no_epoch));
+            notes.push(note(Rank::Cause, Tone::Warn, OfGroup::CommitsNoEpoch));
         }
         notes.extend(self.member_note(reader, now).map(|note| note.of(Part::Consumers)));
         notes.push(self.coordinator_note(reader, now));
@@ -93,19 +97,16 @@ impl Instant<'_> {
         if let Some([only]) = offsets.and_then(|id| Some(&self.registration(id)?.replicas[..]))
             && !self.serves(*only)
         {
-            notes.push(Note::new(Rank::Harm, Tone::Bad, words.offsets_only_on(&only.to_string())));
+            notes.push(note(Rank::Harm, Tone::Bad, OfGroup::OffsetsOnlyOn(*only)));
         }
-        if let Some(member) = self.straggler(reader) {
-            notes.push(Note::new(
-                Rank::Cause,
-                Tone::Warn,
-                words.works_on(self.names().consumer(member.into())),
-            ));
-        }
+        notes.extend(
+            self.straggler(reader).map(|it| note(Rank::Cause, Tone::Warn, OfGroup::WorksOn(it))),
+        );
         notes.extend(self.misread_note(reader));
-        notes.extend(self.work_notes(reader, now));
+        let work = self.work(reader, now).into_iter().flatten();
+        notes.extend(work.map(|value| note(Rank::Figure, Tone::Muted, value)));
         notes.extend(self.reading_notes(reader));
-        let name = self.names().group(usize::from(now.group.0));
+        let (node, name) = (Node::Group(now.group.0), self.names().group(usize::from(now.group.0)));
         Card { node: Some(node), title: self.title(node).or(name), members, notes }
     }
 
@@ -115,37 +116,31 @@ impl Instant<'_> {
 
     /// The session that runs out first, or else a rebalance.
     fn member_note(&self, reader: &Reader, now: &GroupReadout) -> Option<Note> {
-        let (words, chart) = (self.words(), self.names().words);
-        let silent = reader.members.iter().filter_map(|index| {
-            let session = self.silent_session(*index, now.coordinator?)?;
-            Some((session, *index))
+        let group = usize::from(now.group.0);
+        let silent = reader
+            .members
+            .iter()
+            .filter_map(|index| Some((self.silent_session(*index, now.coordinator?)?, *index)));
+        if let Some((timer, member)) = silent.min_by_key(|(session, _)| session.end()) {
+            let session = OfGroup::Session { member, timer, is_static: self.is_static(member) };
+            return self.countdown(timer, session.of(group));
+        }
+        let mut old = self.waits.iter().filter(|wait| wait.kind == WaitKind::OldMemberSession);
+        let old = old.find_map(|wait| {
+            let mut members = reader.members.iter();
+            let member = members.find(|index| wait.peers.contains(&self.consumer_node(**index)))?;
+            Some((*member, wait.timeout?))
         });
-        if let Some((session, index)) = silent.min_by_key(|(session, _)| session.end()) {
-            let name = self.names().consumer(index.into());
-            return self.countdown(session, &|left| match self.is_static(index) {
-                true => words.place_kept(name, left),
-                false => words.member_session(name, left),
-            });
-        }
-        let old =
-            self.waits.iter().filter(|wait| wait.kind == WaitKind::OldMemberSession).find_map(
-                |wait| {
-                    let member = reader
-                        .members
-                        .iter()
-                        .find(|index| wait.peers.contains(&self.consumer_node(**index)))?;
-                    Some((self.names().consumer((*member).into()), wait.timeout?))
-                },
-            );
-        if let Some((name, timeout)) = old {
+        if let Some((member, timeout)) = old {
             let timer = Countdown { since: timeout.since, length: timeout.length };
-            return self.countdown(timer, &|left| words.old_session(name, left));
+            return self.countdown(timer, OfGroup::OldSession(member, timer).of(group));
         }
-        match now.member {
-            _ if now.is_rebalancing => Some(Note::new(Rank::Cause, Tone::Reader, chart.rebalance)),
-            None => Some(Note::new(Rank::Cause, Tone::Muted, chart.no_member)),
-            Some(_) => None,
-        }
+        let (tone, value) = match now.member {
+            _ if now.is_rebalancing => (Tone::Reader, OfGroup::Rebalance),
+            None => (Tone::Muted, OfGroup::NoMember),
+            Some(_) => return None,
+        };
+        Some(self.group_note(reader, Rank::Cause, tone, value))
     }
 
     /// A member's session, if its process doesn't run or a heartbeat is overdue.
@@ -164,16 +159,21 @@ impl Instant<'_> {
     }
 
     fn coordinator_note(&self, reader: &Reader, now: &GroupReadout) -> Note {
-        let (words, chart, time) = (self.words(), self.names().words, self.now.time);
-        let is_stuck = reader.stuck.iter().any(|(from, to)| (*from..*to).contains(&time));
-        match now.coordinator {
-            None => Note::new(Rank::Cause, Tone::Bad, chart.no_coordinator),
-            Some(id) if !self.serves(id) => {
-                Note::new(Rank::Cause, Tone::Bad, words.coordinator_away(&id.to_string()))
+        let is_stuck = reader.stuck.iter().any(|(from, to)| (*from..*to).contains(&self.now.time));
+        let trouble = match now.coordinator {
+            None => OfGroup::NoCoordinator,
+            Some(id) if !self.serves(id) => OfGroup::CoordinatorAway(id),
+            Some(id) if is_stuck => OfGroup::CommitsFail(id),
+            Some(id) => {
+                return self.group_note(
+                    reader,
+                    Rank::Detail,
+                    Tone::Muted,
+                    OfGroup::Coordinator(id),
+                );
             }
-            Some(_) if is_stuck => Note::new(Rank::Cause, Tone::Bad, chart.offset_commits_stall),
-            Some(id) => Note::new(Rank::Detail, Tone::Muted, words.coordinator(&id.to_string())),
-        }
+        };
+        self.group_note(reader, Rank::Cause, Tone::Bad, trouble)
     }
 
     /// How many records the group has skipped and repeated so far.
@@ -181,28 +181,21 @@ impl Instant<'_> {
         let skips = reader.skipped.iter().filter(|skip| skip.time <= self.now.time);
         let skipped: u64 = skips.map(|skip| skip.offsets.count()).sum();
         let repeated = size(&self.repeated_so_far(reader));
-        let text = self.words().misread(&count(skipped), &count(repeated));
+        let value = OfGroup::Misread { skipped, repeated };
         (skipped + repeated > 0)
-            .then(|| Note::new(Rank::Detail, Tone::Reader, text).of(Part::Consumers))
+            .then(|| self.group_note(reader, Rank::Detail, Tone::Reader, value).of(Part::Consumers))
     }
 
     /// Whether the member is static, how long it takes for a record, who has nothing to do, and the
     /// lag in all partitions.
-    fn work_notes(
-        &self,
-        reader: &Reader,
-        now: &GroupReadout,
-    ) -> impl Iterator<Item = Note> + use<> {
-        let (words, history) = (self.words(), self.run.history());
+    fn work(&self, reader: &Reader, now: &GroupReadout) -> [Option<OfGroup>; 4] {
+        let (history, member) = (self.run.history(), self.member_at_work(reader));
         let read = &history.groups[usize::from(now.group.0)].partitions;
         let lag =
             read.iter().filter_map(|own| own.lag(history, self.now.time)).reduce(|a, b| a + b);
-        let lag =
-            lag.filter(|lag| read.len() > 1 && *lag >= 0).map(|lag| words.lag_of(&count(lag)));
-        let takes = self.run.schedule().consumers[usize::from(self.member_at_work(reader))]
-            .config
-            .process_time;
-        let takes = (takes.0 > 0).then(|| words.takes(&crate::scale::length_label(takes)));
+        let lag = lag.filter(|lag| read.len() > 1 && *lag >= 0).map(OfGroup::TotalLag);
+        let takes = self.run.schedule().consumers[usize::from(member)].config.process_time;
+        let takes = (takes.0 > 0).then_some(OfGroup::Takes(member, takes));
         let has_none = |member: &&u16| {
             let owners =
                 read.iter().map(|own| own.owners.iter().rfind(|it| it.0 <= self.now.time)?.1);
@@ -212,16 +205,7 @@ impl Instant<'_> {
                 && self.serves(self.consumer_node(**member))
                 && owners.into_iter().all(|own| own.is_some_and(|own| own != **member))
         };
-        let idle = reader
-            .members
-            .iter()
-            .find(has_none)
-            .map(|own| words.idle(self.names().consumer((*own).into())));
-        let fixed = Some(self.member_at_work(reader)).filter(|own| self.is_static(*own));
-        let fixed = fixed.map(|own| words.static_member(self.names().consumer(own.into())));
-        [fixed, takes, idle, lag]
-            .into_iter()
-            .flatten()
-            .map(|text| Note::new(Rank::Figure, Tone::Muted, text))
+        let idle = reader.members.iter().find(has_none).map(|own| OfGroup::Idle(*own));
+        [self.is_static(member).then_some(OfGroup::Static(member)), takes, idle, lag]
     }
 }

@@ -1,13 +1,15 @@
 //! Records that stand out in a log: lost, in one log only, written twice, or out of order.
 
 use super::{Bracket, Instant, Log, Note, Numbers, Rank, Row, State};
+use crate::claims::{OfHarm, OfLog, OfReplica};
 use crate::look::Tone;
 use crate::picture::facts::copies::Written;
 use crate::picture::parts::Part;
+use crate::picture::rendered::Party;
+use crate::picture::trips::{self, Trip};
 use highwater_protocol::{NodeId, Offset, order};
 use highwater_sim::ledger::TransactionFate;
 use highwater_sim::ledger::harms::Kind;
-use highwater_words::count;
 use std::ops::Range;
 
 /// Of many ranges with one state, only so many of the latest are marked.
@@ -61,56 +63,51 @@ impl Log {
 }
 
 impl Instant<'_> {
-    pub(super) fn mark_losses(&self, log: &mut Log) {
-        let (words, all) = (self.words(), self.lost(Some(self.facts.partition)));
-        let held: Vec<_> = log.rows.iter().map(|row| self.lost_in(row.broker)).collect();
+    pub(super) fn mark_losses(&self, log: &mut Log, trips: &[Trip]) {
+        let within = Some(self.facts.partition);
+        let all = self.lost(within);
         let in_the_end = self.facts.losses.count_at(self.run, self.run.now(), &|_, _| true);
         let (rank, mut is_named) = (self.rank_of(Kind::Lost, in_the_end), false);
-        for (row, lost) in log.rows.iter_mut().zip(&held) {
-            self.mark_alone(row);
+        for row in &mut log.rows {
+            self.mark_alone(row, trips);
             self.mark_divergence(row, &mut log.focus);
+            let lost = &self.lost_in(row.broker);
             let Some(offsets) = bounds(lost) else { continue };
             row.paint(lost, State::Lost);
             if !is_named {
                 log.focus = Some(offsets);
             }
             let note = match size(lost) {
-                own if own == all && !is_named => {
-                    let note = Note::new(rank, Tone::Bad, words.lost(&count(own)));
-                    if own < in_the_end {
-                        note.reworded(&|it| words.so_far(it)).or(&note.texts)
-                    } else {
-                        note
-                    }
+                records if records == all && !is_named => {
+                    let is_all = records >= in_the_end;
+                    self.note(rank, Tone::Bad, OfHarm::Lost { within, records, is_all })
                 }
-                own => Note::new(Rank::Harm, Tone::Bad, words.of_the_lost(&count(own))),
+                own => self.note(Rank::Harm, Tone::Bad, OfReplica::HasLost(own).of(row.broker)),
             };
             is_named |= size(lost) == all;
             row.notes.push(note.of(Part::Lost));
         }
-        if all == in_the_end
-            && all > 0
-            && self.now.replicas.iter().all(|own| self.lost_in(own.broker).is_empty())
-        {
-            log.harm = log.harm.take().map(|own| own.reworded(&|it| words.over(it)).or(&own.texts));
-        }
     }
 
-    /// Committed records stay blue, also where the ISR is one replica.
-    fn mark_alone(&self, row: &mut Row) {
-        let (all, mark) = (self.alone_in(row), self.now.high_watermark.unwrap_or(0));
-        let note = |rank, all: &[Range<Offset>]| {
-            Note::new(rank, Tone::Warn, self.words().one_copy(&count(size(all)))).of(Part::Lost)
-        };
-        match bounds(&all) {
-            Some(offsets) if offsets.end > mark => {
-                row.paint(&all, State::Alone);
-                row.alone = Some(Bracket { offsets, note: note(Rank::Harm, &all) });
-            }
-            Some(_) => {
-                row.notes.push(note(if row.leads { Rank::Cost } else { Rank::Detail }, &all))
-            }
-            None => {}
+    /// Committed records stay blue, also where the ISR is one replica. Those with a copy under way
+    /// stay pale.
+    fn mark_alone(&self, row: &mut Row, trips: &[Trip]) {
+        let all = self.alone_in(row);
+        let Some(offsets) = bounds(&all) else { return };
+        let is_copy =
+            |it: &&Trip| (it.kind, it.from) == (trips::Kind::Copy, Party::Broker(row.broker));
+        let carried = trips.iter().filter(is_copy).map(|it| it.offsets.end).max().unwrap_or(0);
+        let alone = joined(all.iter().map(|own| own.start.max(carried)..own.end).collect());
+        let value =
+            OfReplica::Unreplicated { alone: size(&alone), sent: size(&all) - size(&alone) };
+        let tone = if alone.is_empty() { Tone::Accent } else { Tone::Warn };
+        let note = self.note(Rank::Harm, tone, value.of(row.broker)).of(Part::Lost);
+        if Some(offsets.end) > self.now.high_watermark {
+            row.paint(&alone, State::Alone);
+            row.alone = Some(Bracket { offsets, note });
+        } else {
+            row.notes
+                .push(Note { rank: if row.leads { Rank::Cost } else { Rank::Detail }, ..note });
         }
     }
 
@@ -124,7 +121,7 @@ impl Instant<'_> {
     }
 
     /// The lost records that a log still has.
-    fn lost_in(&self, id: NodeId) -> Vec<Range<Offset>> {
+    pub(super) fn lost_in(&self, id: NodeId) -> Vec<Range<Offset>> {
         let (time, end) = (self.now.time, self.end_of(id));
         let hidden = self
             .facts
@@ -145,7 +142,13 @@ impl Instant<'_> {
     fn alone_in(&self, row: &Row) -> Vec<Range<Offset>> {
         let kept = |id| self.lost_in(id).first().map_or(self.end_of(id), |first| first.start);
         let others = self.now.replicas.iter().filter(|other| other.broker != row.broker);
-        let copied = others.map(|other| kept(other.broker)).max();
+        // Lost records in another log are copies all the same, if this log has them too.
+        let record = |id, offset| self.probe.record(id, self.facts.partition, offset);
+        let shared = |id| match record(id, kept(id)) == record(row.broker, kept(id)) {
+            true => self.end_of(id),
+            false => kept(id),
+        };
+        let copied = others.map(|other| shared(other.broker)).max();
         let (log, history) =
             (self.probe.log(row.broker, self.facts.partition), self.history().replica(row.broker));
         let (Some(copied), Some(log), Some(history)) = (copied, log, history) else {
@@ -175,14 +178,15 @@ impl Instant<'_> {
         let differ = joined(differ.map(|own| own.1.clone()).collect());
         if let Some(offsets) = bounds(&differ) {
             row.paint(&differ, State::Wrong);
-            row.notes.push(Note::new(Rank::Harm, Tone::Bad, self.words().differs).of(Part::Lost));
+            let value = OfReplica::Differs(offsets.start).of(row.broker);
+            row.notes.push(self.note(Rank::Harm, Tone::Bad, value).of(Part::Lost));
             *focus = Some(offsets);
         }
     }
 
     /// Marks duplicates and records out of order, with their producer's numbers.
     pub(super) fn mark_copies(&self, log: &mut Log) {
-        let (words, odd) = (self.words(), &self.facts.copies.odd);
+        let odd = &self.facts.copies.odd;
         let past = &odd[..odd.partition_point(|own| own.since <= self.now.time)];
         for (kind, state) in
             [(Kind::Duplicated, State::Duplicate), (Kind::Reordered, State::OutOfOrder)]
@@ -198,16 +202,16 @@ impl Instant<'_> {
             };
             let own = ranges(past);
             let Some(offsets) = bounds(&own) else { continue };
-            let (figure, rank) = (count(size(&own)), self.rank_of(kind, size(&ranges(odd))));
-            let text =
-                if is_duplicate { words.duplicates(&figure) } else { words.out_of_order(&figure) };
+            let (figure, rank) = (size(&own), self.rank_of(kind, size(&ranges(odd))));
+            let value =
+                if is_duplicate { OfLog::Duplicates(figure) } else { OfLog::OutOfOrder(figure) };
             // What came before is the first try, or what overtook them.
             let last = &own[own.len() - 1];
             let before = past.iter().find(|it| it.offsets.start == last.start && it.is_duplicate);
             let start = before.map_or(last.start - 1, |it| it.first_try).clamp(0, last.start);
             log.paint(&own, state);
             log.look_at(&(start..last.end), rank);
-            log.brackets.push(Bracket { offsets, note: Note::new(rank, Tone::Warn, text) });
+            log.brackets.push(Bracket { offsets, note: self.note(rank, Tone::Warn, value) });
             let tries = past.iter().filter(|it| it.is_duplicate && is_duplicate);
             let tries = joined(
                 tries
@@ -217,7 +221,7 @@ impl Instant<'_> {
             if let [offsets] = &tries[..] {
                 log.brackets.push(Bracket {
                     offsets: offsets.clone(),
-                    note: Note::plain(Tone::Muted, words.first_try),
+                    note: self.figure(Tone::Muted, OfLog::FirstTry(offsets.start)),
                 });
             }
         }
@@ -238,7 +242,7 @@ impl Instant<'_> {
             runs.map(|own| (own.base_offset..own.next_offset(), own.first_value)).collect();
         let stretches = joined(runs.iter().map(|own| own.0.clone()).collect());
         Some(Numbers {
-            name: Note::plain(Tone::Muted, self.words().numbers_of(name)),
+            name: Note::name(Tone::Muted, self.words().numbers_of_wordings(name)),
             runs,
             stretches,
         })
@@ -250,8 +254,8 @@ impl Instant<'_> {
         let all = joined(past.map(|own| own.1.clone()).collect());
         let end = log.rows.iter().find(|row| row.leads).map_or(0, |row| row.end);
         if let Some(offsets) = bounds(&all).filter(|own| own.end <= end) {
-            let text = self.words().failed_but_kept(&count(size(&all)));
-            let note = Note::new(self.rank_of(Kind::Failed, size(&all)), Tone::Warn, text);
+            let rank = self.rank_of(Kind::Failed, size(&all));
+            let note = self.note(rank, Tone::Warn, OfLog::FailedButKept(size(&all)));
             log.look_at(&offsets, note.rank);
             log.brackets.push(Bracket { offsets, note });
         }

@@ -4,6 +4,7 @@
 use super::records::{RANGES_MAX, bounds, joined};
 use super::waits::WAIT;
 use super::{Bracket, Instant, Log, Note, Rank, State};
+use crate::claims::{OfLog, OfProducer, OfReader, Transaction};
 use crate::look::Tone;
 use crate::picture::facts::cast::Reader;
 use highwater_protocol::message::IsolationLevel;
@@ -12,14 +13,12 @@ use highwater_protocol::{BatchKind, NodeId, Offset};
 use highwater_sim::ledger::TransactionFate;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::probe::Countdown;
-use highwater_words::count;
 use std::ops::Range;
 
 impl Instant<'_> {
     pub(super) fn mark_transactions(&self, log: &mut Log) -> Option<()> {
         self.run.history().last_stable(self.facts.partition)?;
-        let (words, records) =
-            (self.words(), self.probe.log(self.now.leader?, self.facts.partition)?);
+        let records = self.probe.log(self.now.leader?, self.facts.partition)?;
         let decided = |wanted: fn(TransactionFate) -> bool| {
             let all = self
                 .facts
@@ -36,11 +35,13 @@ impl Instant<'_> {
         if let Some(offsets) = bounds(&exposed) {
             log.look_at(&offsets, Rank::Harm);
             let harm = log.harm.clone().filter(|_| self.is_about(Kind::Exposed));
-            let note = harm.unwrap_or(Note::new(Rank::Harm, Tone::Bad, words.exposed));
+            let exposed = || self.note(Rank::Harm, Tone::Bad, OfLog::Exposed(offsets.start));
+            let note = harm.unwrap_or_else(exposed);
             log.brackets.push(Bracket { offsets, note });
         }
         if let Some(offsets) = aborted.last().cloned() {
-            log.brackets.push(Bracket { offsets, note: Note::plain(Tone::Muted, words.aborted) });
+            let note = self.figure(Tone::Muted, OfLog::Aborted(offsets.start));
+            log.brackets.push(Bracket { offsets, note });
         }
         let stable = self.now.last_stable_offset.unwrap_or(0);
         let (mut open, mut markers) =
@@ -63,8 +64,7 @@ impl Instant<'_> {
         log.paint(&markers[0], State::AbortMarker);
         log.paint(&markers[1], State::CommitMarker);
         let offset = self.unstable_from().filter(|offset| self.steady(*offset) == *offset)?;
-        log.last_stable =
-            Some((offset, Note::plain(Tone::Reader, words.line_stable(&count(offset)))));
+        log.last_stable = Some((offset, self.figure(Tone::Reader, OfLog::LastStable(offset))));
         let note = self.open_note(open.first()?.0, offset);
         let open = joined(open.into_iter().map(|own| own.1).collect());
         log.paint(&open, State::Open);
@@ -75,26 +75,22 @@ impl Instant<'_> {
 
     /// The note on an open transaction, with its timeout if its producer has stopped.
     fn open_note(&self, producer: NodeId, offset: Offset) -> Note {
-        let (words, time) = (self.words(), self.now.time);
-        let open = Note::new(Rank::Cause, Tone::Warn, words.transaction_open);
-        let Some(config) =
-            self.run.producer_index(producer).map(|it| &self.run.schedule().producers[it].config)
-        else {
-            return open;
-        };
+        let open = || self.note(Rank::Cause, Tone::Warn, OfLog::Open(offset));
+        let Some(index) = self.run.producer_index(producer) else { return open() };
+        let config = &self.run.schedule().producers[index].config;
         let states = config
             .transactional_id
             .map(|id| &self.run.history().transactions[usize::from(id)].states);
-        match states.and_then(|all| all.iter().rfind(|own| own.0 <= time)) {
+        match states.and_then(|all| all.iter().rfind(|own| own.0 <= self.now.time)) {
+            Some((_, TransactionState::Ongoing)) if self.serves(producer) => open(),
             Some(&(since, TransactionState::Ongoing)) => {
                 let timer = Countdown { since, length: config.transaction_timeout_ms };
-                let note = self.countdown(timer, &|left| words.times_out(left));
-                note.filter(|_| !self.serves(producer)).unwrap_or(open)
+                self.countdown(timer, OfLog::OpenUntil(offset, timer).into()).unwrap_or_else(open)
             }
             _ if self.facts.decided.hangs_at(offset) => {
-                Note::new(Rank::Harm, Tone::Bad, words.no_marker)
+                self.note(Rank::Harm, Tone::Bad, OfLog::Hanging(offset))
             }
-            _ => open,
+            _ => open(),
         }
     }
 
@@ -105,21 +101,18 @@ impl Instant<'_> {
 
     /// Where the transaction of a producer stands.
     pub(super) fn transaction_note(&self, producer: usize) -> Option<Note> {
-        let (words, history, time) = (self.words(), self.run.history(), self.now.time);
+        let (history, time) = (self.run.history(), self.now.time);
+        let note = |rank, tone, state| {
+            Some(self.note(rank, tone, OfProducer::Transaction(state).of(producer)))
+        };
         let id = self.run.schedule().producers[producer].config.transactional_id?;
         let own = &history.transactions[usize::from(id)];
         let coordinator =
             own.partition.and_then(|id| history.partition(id)?.changes_until(time).last());
         match coordinator.and_then(|(.., change)| change.registration.leader) {
-            None => {
-                return Some(Note::new(Rank::Cause, Tone::Bad, self.names().words.no_coordinator));
-            }
+            None => return note(Rank::Cause, Tone::Bad, Transaction::NoCoordinator),
             Some(id) if !self.serves(id) => {
-                return Some(Note::new(
-                    Rank::Cause,
-                    Tone::Bad,
-                    words.coordinator_away(&id.to_string()),
-                ));
+                return note(Rank::Cause, Tone::Bad, Transaction::CoordinatorAway(id));
             }
             Some(_) => {}
         }
@@ -127,25 +120,16 @@ impl Instant<'_> {
         if let Some((since, TransactionState::Prepare(decision))) = state
             && time.since(*since) >= WAIT
         {
-            let text = if *decision == Decision::Commit {
-                words.commit_lacks_marker
-            } else {
-                words.abort_lacks_marker
-            };
-            return Some(Note::new(Rank::Cause, Tone::Warn, text));
+            return note(Rank::Cause, Tone::Warn, Transaction::LacksMarker(*decision));
         }
         let spans = &history.producers[producer].transactions;
         let last = spans[..spans.partition_point(|it| it.began <= time)].last()?;
-        Some(match last.ended.filter(|(ended, _)| *ended <= time).map(|it| it.1) {
-            None => Note::new(Rank::Cost, Tone::Muted, words.transaction_open),
-            Some(Ending::Committed) => {
-                Note::new(Rank::Cost, Tone::Muted, words.transaction_committed)
+        match last.ended.filter(|(ended, _)| *ended <= time).map(|it| it.1) {
+            ending @ Some(Ending::Failed | Ending::Unknown) => {
+                note(Rank::Cause, Tone::Warn, Transaction::Last(ending))
             }
-            Some(Ending::Aborted) => Note::new(Rank::Cost, Tone::Muted, words.transaction_aborted),
-            Some(Ending::Failed | Ending::Unknown) => {
-                Note::new(Rank::Cause, Tone::Warn, words.transaction_failed)
-            }
-        })
+            ending => note(Rank::Cost, Tone::Muted, Transaction::Last(ending)),
+        }
     }
 
     /// Where a reader of committed records stands at an open transaction.
@@ -158,11 +142,13 @@ impl Instant<'_> {
     }
 
     pub(super) fn stable_note(&self, reader: &Reader) -> Option<Note> {
-        let (words, offset) =
-            (self.words(), self.held_at(reader).filter(|_| self.is_out(&reader.outages))?);
-        Some(match self.facts.decided.hangs_at(offset) {
-            true => Note::new(Rank::Cause, Tone::Bad, words.waits_for_ever(&count(offset))),
-            false => Note::new(Rank::Cause, Tone::Reader, words.waits_at(&count(offset))),
-        })
+        let offset = self.held_at(reader).filter(|_| self.is_out(&reader.outages))?;
+        let is_for_ever = self.facts.decided.hangs_at(offset);
+        let tone = if is_for_ever { Tone::Bad } else { Tone::Reader };
+        Some(self.note(
+            Rank::Cause,
+            tone,
+            OfReader::HeldAt { offset, is_for_ever }.of(reader.client()),
+        ))
     }
 }

@@ -1,6 +1,7 @@
 //! What each node waits for, by the chains of waits.
 
 use super::{Instant, Note, Rank};
+use crate::claims::OfNode;
 use crate::look::Tone;
 use highwater_protocol::{Micros, NodeId};
 use highwater_sim::waits::{Wait, WaitKind, Waiter};
@@ -27,9 +28,7 @@ impl Instant<'_> {
         };
         let waiters = writers
             .map(|own| (Waiter::Producer(own.producer), own.partition))
-            .chain(readers.map(|own| {
-                (own.group.map_or(Waiter::Consumer(own.members[0]), Waiter::Group), own.partition)
-            }))
+            .chain(readers.map(|own| (own.waiter(), own.partition)))
             .chain(
                 (self.now.high_watermark < had())
                     .then_some((Waiter::Partition, self.facts.partition)),
@@ -51,16 +50,14 @@ impl Instant<'_> {
         let is_fresh = change.is_some_and(|own| own.0 > self.ago(WAIT));
         // Keys end their chain, but say more than its first wait.
         let keys = self.shown_waits().filter(|wait| wait.kind == WaitKind::Keys);
-        keys.chain(self.shown_waits()).filter(|wait| wait.node == node).find_map(|wait| {
-            let whom = self.some_brokers(&wait.peers).unwrap_or_default();
-            let partition = self.names().partition(wait.partition.unwrap_or(self.facts.partition));
-            let text =
-                by_kind::note(self.flow.lang, wait.kind.name(), ["", &whom, &partition, "", ""])?;
-            // These name no cause, and pass too fast to be read.
-            let is_routine = matches!(wait.kind, WaitKind::Retry | WaitKind::Backoff)
-                || wait.kind == WaitKind::MetadataUpdate && is_fresh;
-            Some(Note::new(if is_routine { Rank::Detail } else { rank }, Tone::Warn, text))
-        })
+        let mut own = keys.chain(self.shown_waits()).filter(|wait| wait.node == node);
+        let wait = own.find(|wait| by_kind::has_note(self.flow.lang, wait.kind.name()))?;
+        // These name no cause, and pass too fast to be read.
+        let is_routine = matches!(wait.kind, WaitKind::Retry | WaitKind::Backoff)
+            || wait.kind == WaitKind::MetadataUpdate && is_fresh;
+        let partition = wait.partition.unwrap_or(self.facts.partition);
+        let value = OfNode::Waits { kind: wait.kind, peers: wait.peers.to_vec(), partition };
+        Some(self.note(if is_routine { Rank::Detail } else { rank }, Tone::Warn, value.of(node)))
     }
 
     /// The replica whose answer a client waits for. It need not be the leader any more.

@@ -1,5 +1,7 @@
 //! What stands around the logs: the ISR's band, racks, and the brokers' names and buttons.
 
+use crate::terms::Term;
+
 use super::{Canvas, around};
 use crate::look::{CHIP, CONTROL, LARGE, SMALL, Tone};
 use crate::picture::content::{Instant, Log, Note};
@@ -10,7 +12,6 @@ use crate::shapes::{Anchor, Rect};
 use crate::svg::Num;
 use highwater_protocol::NodeId;
 use highwater_sim::Process;
-use highwater_words::count;
 
 impl Canvas<'_> {
     /// One band around the ISR. A row that is not in it, between two that are, is a notch.
@@ -32,21 +33,21 @@ impl Canvas<'_> {
                 Num(pane.band.right() - 12.0),
                 Num(bottom - 12.0)
             );
-            self.upright(
-                Tone::Accent,
-                instant.words().band,
-                (x + 17.0, top.midpoint(*bottom)),
-                bottom - top - 8.0,
-            );
+            let (name, height) = (instant.words().band_wordings(), bottom - top - 8.0);
+            self.upright(Tone::Accent, &name, (x + 17.0, top.midpoint(*bottom)), height);
+            self.drawing
+                .scene
+                .terms
+                .push((Term::Isr, Rect { x, y: top + 4.0, width: 24.0, height }));
         }
         outline += &format!("H{}q-12 0-12-12V{}q0-12 12-12", Num(x + 12.0), Num(first + 12.0));
         self.add(Layer::Band, path("f-band", (x + 12.0, *first), &outline));
     }
 
     /// A name that is read from below.
-    fn upright(&mut self, tone: Tone, texts: &str, (x, y): (f64, f64), room: f64) {
+    fn upright(&mut self, tone: Tone, texts: &[String], (x, y): (f64, f64), room: f64) {
         let pen = Pen::new(class(tone)).bold(SMALL).anchored(Anchor::Middle);
-        if let Some(text) = texts.split('|').find(|text| pen.width(text) <= room) {
+        if let Some(text) = texts.iter().find(|text| pen.width(text) <= room) {
             let turned = format!(" transform=\"rotate(-90 {} {})\">", Num(x), Num(y));
             self.add(Layer::Texts, pen.write((x, y), text).replacen('>', &turned, 1));
         }
@@ -70,15 +71,14 @@ impl Canvas<'_> {
                     &bracket,
                 ),
             );
-            let names = format!(
-                "{}|{}",
-                instant.name(Node::Rack(rack)),
-                instant.run.schedule().rack_name(rack)
-            );
+            let names =
+                [instant.name(Node::Rack(rack)), instant.run.schedule().rack_name(rack).to_owned()];
             let (pen, y, room) =
                 (Pen::new(class(tone)).bold(SMALL), super::middle(rect), rect.width - 12.0);
             let down = (tone == Tone::Bad && rect.height >= 36.0)
-                .then(|| self.text(pen, instant.names().words.down, (rect.x, y + 12.0), room))
+                .then(|| {
+                    self.text(pen, &[instant.names().words.down.into()], (rect.x, y + 12.0), room)
+                })
                 .flatten();
             if self
                 .text(pen, &names, (rect.x, y + if down.is_some() { -3.0 } else { 4.0 }), room)
@@ -107,7 +107,7 @@ impl Canvas<'_> {
         } else {
             let up = if self.note(role, (x, y + 13.0), room).is_some() { -3.0 } else { 5.0 };
             let width =
-                self.name(&instant.title(Node::Broker(id)).or(&id.to_string()), (x, y + up), room);
+                self.name(&instant.title(Node::Broker(id)).or(id.to_string()), (x, y + up), room);
             if let Some(width) =
                 width.filter(|width| pane.controls == Controls::Name && width + 9.0 <= room)
             {
@@ -137,14 +137,13 @@ impl Canvas<'_> {
     fn partition_name(&mut self, instant: &Instant, rect: Rect, hint: &str) {
         let (node, x, y) =
             (Node::Partition(instant.facts.partition), rect.x + 2.0, super::middle(rect));
-        let name = Note::plain(Tone::Ink, instant.name(node));
+        let name = Note::name(Tone::Ink, instant.name(node));
         let index =
             instant.words().partition(&instant.facts.history(instant.run).index.to_string());
-        self.name(&name.or(&index), (x, y - 3.0), rect.width - 2.0);
-        let replicas =
-            Note::plain(Tone::Muted, instant.words().replicas(&count(instant.now.replicas.len())));
-        if let Some(width) = self
-            .note(&replicas, (x, y + 13.0), rect.width - 10.0)
+        self.name(&name.or(index), (x, y - 3.0), rect.width - 2.0);
+        let replicas = instant.replication(&[instant.facts.partition]);
+        if let Some(width) = replicas
+            .and_then(|note| self.note(&note, (x, y + 13.0), rect.width - 10.0))
             .filter(|_| instant.flow.has_controls)
         {
             self.add(Layer::Signs, path("f-solid f-muted", (x + width + 4.0, y + 6.0), "v6l4-3z"));

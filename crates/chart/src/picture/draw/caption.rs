@@ -1,11 +1,12 @@
 //! The clock and the latest turning point, above a picture that has no page around it.
 
 use super::Canvas;
+use crate::claims::seconds;
 use crate::cover::Severity;
 use crate::look::{LINE, SMALL};
 use crate::picture::Motion;
 use crate::picture::caption::TOLD_MAX;
-use crate::picture::content::{Instant, seconds};
+use crate::picture::content::Instant;
 use crate::picture::pace::SECOND;
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
@@ -49,7 +50,7 @@ impl Canvas<'_> {
                 flow.caption(time, instant.motion).speed,
             );
             right -= self
-                .text(pen, &speed, (right, LINE), (right - left) / 2.0)
+                .text(pen, &[speed], (right, LINE), (right - left) / 2.0)
                 .map_or(0.0, |width| width + 8.0);
         }
         let fits = |text: &str| Pen::new("").wrap(text, right - left, lines).is_some();

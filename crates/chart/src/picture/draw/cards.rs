@@ -9,7 +9,7 @@ use crate::picture::rendered::Node;
 use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::shapes::Rect;
 use highwater_protocol::order;
-use highwater_sim::Process;
+
 use highwater_words::count;
 
 /// The room for the sign of a menu, or of a process that has stopped.
@@ -37,11 +37,7 @@ impl Canvas<'_> {
                 .node
                 .map_or_else(|| card.title.longest().to_owned(), |node| instant.name(node));
             let stopped = card.members.iter().filter_map(|own| {
-                Some(
-                    instant
-                        .process_note(own.process)?
-                        .reworded(&|text| format!("{} {text}", own.name)),
-                )
+                Some(own.trouble.as_ref()?.reworded(&|text| format!("{} {text}", own.name)))
             });
             let said: Vec<Note> = stopped.chain(card.notes.iter().cloned()).collect();
             let hint = if said.is_empty() && card.node.is_none() {
@@ -60,7 +56,7 @@ impl Canvas<'_> {
             self.strip(instant, &Vec::from_iter(all.drain(..roles.len())), *rect);
         }
         if instant.cast.hidden > 0 {
-            self.remarks.push(Note::plain(
+            self.remarks.push(Note::name(
                 Tone::Muted,
                 instant.words().more_clients(&count(instant.cast.hidden)),
             ));
@@ -69,7 +65,7 @@ impl Canvas<'_> {
 
     /// Keeps the most urgent trouble of a card that has no room for notes.
     fn remark(&mut self, instant: &Instant, card: &Card) {
-        let name = card.title.texts.rsplit('|').next().unwrap_or_default();
+        let name = card.title.wordings.shortest();
         let first =
             card.notes.iter().filter(|note| note.rank <= Rank::Cause).min_by_key(|note| note.rank);
         self.remarks.extend(
@@ -108,8 +104,10 @@ impl Canvas<'_> {
         let (mut free, mut chosen) = ((area.height / LINE) as usize, vec![Vec::new(); notes.len()]);
         for index in by_urgency(notes) {
             let note = &notes[index];
-            let lines =
-                fit(note, area.width).map(|own| vec![own.0]).or_else(|| wrapped(note, area.width));
+            let lines = fit(note, area.width).map(|own| vec![own.0]).or_else(|| {
+                // An error's name can be long.
+                wrapped(note, area.width, 2).or_else(|| wrapped(note, area.width, 3))
+            });
             chosen[index] = lines.filter(|lines| lines.len() <= free).unwrap_or_default();
             free -= chosen[index].len();
         }
@@ -134,11 +132,8 @@ impl Canvas<'_> {
                 > rect.width;
         let mut x = rect.x;
         for (index, (card, hint)) in cards.iter().enumerate() {
-            let title = if is_short {
-                card.title.texts.rsplit('|').next().unwrap_or_default()
-            } else {
-                card.title.longest()
-            };
+            let title =
+                if is_short { card.title.wordings.shortest() } else { card.title.longest() };
             let own = Rect { x, width: button_width(title), ..rect };
             if own.right() + if card.node.is_none() { 2.0 * CHIP } else { 0.0 } > rect.right() {
                 continue;
@@ -146,7 +141,7 @@ impl Canvas<'_> {
             x = own.right() + CHIP_GAP;
             match card.node {
                 Some(node) => self.chip(instant, (node, title, hint), own, false),
-                None => _ = self.centred(Pen::new("f-muted"), title, own),
+                None => _ = self.centred(Pen::new("f-muted"), &[title.into()], own),
             }
             if let Some(send) =
                 send.filter(|_| index == 0 && x + button_width(text) <= rect.right())
@@ -188,7 +183,12 @@ impl Canvas<'_> {
                 let rest = format!("+{}", members.len() - index);
                 return x
                     + self
-                        .text(Pen::new("f-muted"), &rest, (x, middle(area) + 4.0), area.right() - x)
+                        .text(
+                            Pen::new("f-muted"),
+                            &[rest],
+                            (x, middle(area) + 4.0),
+                            area.right() - x,
+                        )
                         .unwrap_or(0.0)
                     + CHIP_GAP;
             }
@@ -196,7 +196,7 @@ impl Canvas<'_> {
                 instant,
                 (member.node, &member.name, ""),
                 rect,
-                member.is_active && member.process == Process::Running,
+                member.is_active && member.trouble.is_none(),
             );
             x = rect.right() + CHIP_GAP;
         }
@@ -229,7 +229,7 @@ impl Canvas<'_> {
         }
         self.add(Layer::Records, rounded(look, rect, 8.0));
         let sign = if has_menu || !state.is_empty() { SIGN } else { 0.0 };
-        self.centred(Pen::new(ink), name, Rect { width: rect.width - sign, ..rect });
+        self.centred(Pen::new(ink), &[name.into()], Rect { width: rect.width - sign, ..rect });
         self.target(instant, node, rect, hint);
     }
 
@@ -241,7 +241,7 @@ impl Canvas<'_> {
         (rect, size): (Rect, f64),
     ) {
         self.add(Layer::Records, rounded("f-box", rect, 8.0));
-        self.centred(Pen { size, ..Pen::new("f-ink") }, text, rect);
+        self.centred(Pen { size, ..Pen::new("f-ink") }, &[text.into()], rect);
         self.target(instant, node, rect, "");
     }
 

@@ -25,6 +25,7 @@ pub(super) fn look(state: State) -> (&'static str, &'static str) {
             ("f-solid f-alert", "f-on-alert")
         }
         State::Lost => ("f-solid f-bad", "f-on"),
+        State::Newer => ("f-solid f-ink", "f-on"),
         State::Down => ("f-solid f-grey", "f-muted"),
         State::Deleted => ("f-hollow f-dashed f-muted", "f-muted"),
         State::Truncated => ("f-hollow f-dashed f-warn", "f-warn"),
@@ -46,7 +47,7 @@ fn frame(state: State) -> Option<&'static str> {
 }
 
 /// What a cell or a stack reads, if that fits into `room`, and in which size.
-pub(super) fn label(offsets: &Range<Offset>, room: f64) -> Option<(String, f64)> {
+fn label(offsets: &Range<Offset>, room: f64) -> Option<(String, f64)> {
     let [whole, short] = labels(offsets);
     let mut all = [(whole.clone(), LARGE), (whole, SMALL), (short, SMALL)].into_iter();
     all.find(|(text, size)| Pen { size: *size, ..Pen::new("") }.width(text) <= room - 3.0)
@@ -116,9 +117,9 @@ impl Canvas<'_> {
             self.stroke(tone, (rect.x + 2.0, rect.bottom() - 2.0), &strokes);
         }
         let is_named = state == State::Deleted
-            && self.centred(Pen::new(ink), instant.words().deleted, rect).is_some();
+            && self.centred(Pen::new(ink), &instant.words().deleted_wordings(), rect).is_some();
         if let Some((text, size)) = label(offsets, rect.width).filter(|_| !is_named) {
-            self.centred(Pen { size, ..Pen::new(ink) }, &text, rect);
+            self.centred(Pen { size, ..Pen::new(ink) }, &[text], rect);
         }
     }
 }

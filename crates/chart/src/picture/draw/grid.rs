@@ -43,8 +43,10 @@ impl Canvas<'_> {
         let (words, mut first) = (instant.words(), 0);
         for alike in ids.chunk_by(|one, next| instant.topic_of(one) == instant.topic_of(next)) {
             let (rect, name) = (table.columns(first, alike.len()), instant.topic_of(&alike[0]));
-            let name =
-                Note::plain(Tone::Ink, name.map(|name| words.topic(name)).unwrap_or_default());
+            let name = Note::name(
+                Tone::Ink,
+                name.map(|name| words.topic_wordings(name)).unwrap_or_default(),
+            );
             if let Some(width) = self.name(&name, (rect.x + 2.0, table.topics), rect.width - 6.0)
                 && let Some(note) = instant.replication(&alike.concat())
             {
@@ -58,7 +60,7 @@ impl Canvas<'_> {
             (words.row_in_sync, table.in_sync),
         ] {
             let (pen, x) = (Pen::new("f-muted").anchored(Anchor::End), table.cells.x - 6.0);
-            y.and_then(|y| self.text(pen, text, (x, y), x));
+            y.and_then(|y| self.text(pen, &[text.into()], (x, y), x));
         }
         if let Some(harm) = instant.harm(None) {
             let worst = instant.flow.point.as_ref().and_then(|point| point.worst);
@@ -75,7 +77,7 @@ impl Canvas<'_> {
 
     /// Columns side by side with the same trouble share a frame and its words.
     fn troubles(&mut self, table: &Table, columns: &[Column]) {
-        let text = |own: &Column| own.trouble.as_ref().map(|note| note.texts.clone());
+        let text = |own: &Column| own.trouble.as_ref().map(|note| note.wordings.clone());
         let mut first = 0;
         for alike in columns.chunk_by(|one, next| text(one) == text(next) && !one.is_counted) {
             let rect = table.columns(first, alike.len());
@@ -93,7 +95,7 @@ impl Canvas<'_> {
             } else {
                 self.centred(
                     pen(note),
-                    &note.texts,
+                    &note.wordings,
                     around(rect.x, table.troubles - 4.0, rect.width, LABELS),
                 );
             }
@@ -164,14 +166,14 @@ impl Canvas<'_> {
         let is_chosen = ids.contains(&instant.flow.partition) && instant.shows(Part::Details);
         let head = Pen::new(if is_chosen { "f-on" } else { "f-ink" }).bold(SMALL);
         if let Some(width) =
-            self.centred(head, &column.head.texts, line(table.heads)).filter(|_| is_chosen)
+            self.centred(head, &column.head.wordings, line(table.heads)).filter(|_| is_chosen)
         {
             let width = (width + 18.0).min(rect.width).floor();
             let pill = Rect { x: rect.x + (rect.width - width) / 2.0, width, ..line(table.heads) };
             self.add(Layer::Records, rounded("f-solid f-ink", pill, 8.0));
         }
         for (note, y) in [(&column.readers, table.readers), (&column.in_sync, table.in_sync)] {
-            y.and_then(|y| self.centred(pen(note), &note.texts, line(y)));
+            y.and_then(|y| self.centred(pen(note), &note.wordings, line(y)));
         }
         let hint = self.say(
             instant,
@@ -194,7 +196,7 @@ impl Canvas<'_> {
                 table.row - 3.0,
             );
             self.add(Layer::Records, rounded(fill, rect, 5.0));
-            self.centred(Pen::new(ink), &cell.text.texts, rect);
+            self.centred(Pen::new(ink), &cell.text.wordings, rect);
             let mark = format!("{}@{broker}", instant.names().partition(id));
             target.parts.push(Target {
                 mark,

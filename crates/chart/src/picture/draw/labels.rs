@@ -51,22 +51,20 @@ pub(super) fn pen(note: &Note) -> Pen<'static> {
 /// A note's wordings with their widths.
 fn wordings(note: &Note) -> impl Iterator<Item = (&str, f64)> {
     let pie = if note.left.is_some() { PIE } else { 0.0 };
-    note.texts
-        .split('|')
+    note.wordings
+        .iter()
         .filter(|text| !text.is_empty())
-        .map(move |text| (text, (pen(note).width(text) + pie).ceil()))
+        .map(move |text| (&**text, (pen(note).width(text) + pie).ceil()))
 }
 
 pub(super) fn fit(note: &Note, room: f64) -> Option<(&str, f64)> {
     wordings(note).find(|(_, width)| *width <= room)
 }
 
-/// The longest wording that fits on two lines. A countdown stays on one.
-pub(super) fn wrapped(note: &Note, room: f64) -> Option<Vec<&str>> {
-    note.texts
-        .split('|')
-        .find_map(|text| pen(note).wrap(text, room, 2))
-        .filter(|_| note.left.is_none())
+/// The longest wording that fits on so many lines. A countdown stays on one.
+pub(super) fn wrapped(note: &Note, room: f64, lines: usize) -> Option<Vec<&str>> {
+    let mut wordings = note.wordings.iter().filter(|_| note.left.is_none());
+    wordings.find_map(|text| pen(note).wrap(text, room, lines))
 }
 
 impl Canvas<'_> {
@@ -77,8 +75,9 @@ impl Canvas<'_> {
         (text, width): (&str, f64),
         (mut x, y): (f64, f64),
     ) {
+        self.last_note = around(x, y - 5.0, width, CHIP);
         if note.rank == Rank::Point {
-            self.point = Some(around(x, y - 5.0, width, CHIP));
+            self.point = Some(self.last_note);
         }
         if let Some(left) = note.left {
             // A circle of half the radius, with a stroke as wide as the radius, is a pie.
@@ -103,8 +102,14 @@ impl Canvas<'_> {
     }
 
     /// The first of some wordings that fits, in another pen than a note's.
-    pub(super) fn text(&mut self, pen: Pen, texts: &str, at: (f64, f64), room: f64) -> Option<f64> {
-        let text = texts.split('|').find(|text| !text.is_empty() && pen.width(text) <= room)?;
+    pub(super) fn text(
+        &mut self,
+        pen: Pen,
+        texts: &[String],
+        at: (f64, f64),
+        room: f64,
+    ) -> Option<f64> {
+        let text = texts.iter().find(|text| !text.is_empty() && pen.width(text) <= room)?;
         self.add(Layer::Texts, pen.write(at, text));
         Some(pen.width(text))
     }
@@ -112,12 +117,12 @@ impl Canvas<'_> {
     /// A name: large if that fits, or else small.
     pub(super) fn name(&mut self, note: &Note, at: (f64, f64), room: f64) -> Option<f64> {
         let pen = Pen::new(class(note.tone));
-        note.texts.split('|').find_map(|text| {
+        note.wordings.chunks(1).find_map(|text| {
             [LARGE, SMALL].into_iter().find_map(|size| self.text(pen.bold(size), text, at, room))
         })
     }
 
-    pub(super) fn centred(&mut self, pen: Pen, texts: &str, rect: Rect) -> Option<f64> {
+    pub(super) fn centred(&mut self, pen: Pen, texts: &[String], rect: Rect) -> Option<f64> {
         let at =
             (rect.x + rect.width / 2.0, middle(rect) + if pen.size > SMALL { 5.0 } else { 4.0 });
         self.text(pen.anchored(Anchor::Middle), texts, at, rect.width - 3.0)
@@ -169,8 +174,9 @@ impl Canvas<'_> {
     /// Names the verdict's harm in the first of some lines with room: large, or else small.
     pub(super) fn harm(&mut self, note: &Note, lines: &[Line], x: f64) {
         let strip = self.layout.cards.lines.last().map(|(_, rect)| Line::within(*rect));
-        for text in note.texts.split('|') {
-            for note in [Rank::Point, Rank::Harm].map(|rank| Note::new(rank, note.tone, text)) {
+        for text in note.wordings.iter() {
+            for rank in [Rank::Point, Rank::Harm] {
+                let note = Note { rank, ..Note::name(note.tone, &**text) };
                 if lines.iter().chain(&strip).any(|line| self.label(&note, *line, x, &[Side::Near]))
                 {
                     return;

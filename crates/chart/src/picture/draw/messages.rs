@@ -1,14 +1,14 @@
-//! Writes and fetches as arrows, the cuts that stand on them, and what travels along them.
+//! Writes as arrows, the cuts that stand on links, and the messages that are under way.
 
-use super::cells::{GAP, label};
+use super::cells::GAP;
 use super::pane::Placed;
 use super::sessions::heart;
 use super::{Canvas, around, middle};
-use crate::look::{CELL, CHIP, LARGE, ROW_TIGHT, SMALL, Tone};
-use crate::picture::Motion;
+use crate::look::{CELL, CHIP, SMALL, Tone};
+
 use crate::picture::content::{Instant, Row, Write};
 use crate::picture::nodes::node_of;
-use crate::picture::parts::Part;
+
 use crate::picture::rendered::{Node, Party};
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
 use crate::picture::trips::{Kind, Trip};
@@ -17,22 +17,31 @@ use crate::svg::Num;
 use highwater_protocol::{NodeId, Time};
 use highwater_words::count;
 
-type Point = (f64, f64);
+pub(super) type Point = (f64, f64);
 
 const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
 
-/// A message on its straight way.
+/// A message on its way, which is straight from point to point.
 pub struct Token {
     pub trip: Trip,
-    pub way: [Point; 2],
+    pub way: Vec<Point>,
     /// Drawn around the origin.
     pub markup: String,
 }
 
 impl Token {
     pub fn place(&self, time: Time) -> Point {
-        let ([from, to], share) = (self.way, self.trip.share_at(time));
-        (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
+        // A way with corners has only level and upright pieces.
+        let length = |pair: &[Point]| (pair[1].0 - pair[0].0).abs() + (pair[1].1 - pair[0].1).abs();
+        let mut left = self.trip.share_at(time) * self.way.windows(2).map(length).sum::<f64>();
+        for pair in self.way.windows(2) {
+            if left < length(pair) {
+                let (from, to, share) = (pair[0], pair[1], left / length(pair));
+                return (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share);
+            }
+            left -= length(pair);
+        }
+        self.way[self.way.len() - 1]
     }
 }
 
@@ -43,16 +52,16 @@ fn badge(tone: Tone, (x, y): Point, sign: &str) -> String {
 }
 
 /// Records under way.
-fn parcel(rect: Rect, (text, size): (String, f64)) -> String {
+pub(super) fn parcel(rect: Rect, (text, size): (String, f64)) -> String {
     let pen = Pen { size, ..Pen::new("f-accent").anchored(Anchor::Middle) };
     rounded("f-hollow f-accent", rect, 5.0) + &pen.write((rect.x + rect.width / 2.0, 4.5), &text)
 }
 
-/// The same by their number, around `x`.
-fn counted(trip: &Trip, x: f64) -> String {
+/// The same by their number.
+fn counted(trip: &Trip) -> String {
     let text = format!("+{}", count(trip.count()));
     let width = Pen::new("").width(&text).ceil() + 8.0;
-    parcel(around(x - width / 2.0, 0.0, width, 20.0), (text, SMALL))
+    parcel(around(-width / 2.0, 0.0, width, 20.0), (text, SMALL))
 }
 
 impl Placed<'_> {
@@ -62,31 +71,22 @@ impl Placed<'_> {
             self.pane.middle(self.pane.row_of(id)?),
         ))
     }
-
-    /// The records of a trip, in the columns that they have in every log.
-    fn copy(&self, trip: &Trip) -> String {
-        let (origin, all) = (self.folds.x(trip.offsets.start), &trip.offsets);
-        let parts =
-            self.folds.columns().map(|(own, ..)| own.start.max(all.start)..own.end.min(all.end));
-        let each = parts.filter(|own| !own.is_empty()).map(|own| {
-            let (left, right) = (self.folds.x(own.start), self.folds.x(own.end));
-            let rect = around(left - origin, 0.0, right - left - GAP, CELL);
-            Some(parcel(rect, label(&own, rect.width)?))
-        });
-        each.collect::<Option<String>>().unwrap_or_else(|| counted(trip, CELL / 2.0))
-    }
 }
 
 impl Canvas<'_> {
     pub(super) fn messages(&mut self, placed: &Placed, trips: &[Trip]) {
         placed.log.writes.iter().for_each(|write| _ = self.write_arrow(placed, write));
-        placed.log.rows.iter().for_each(|row| _ = self.fetch(placed, row));
-        for trip in trips {
-            if !self.is_still
-                && let Some((way, markup)) = self.token(placed, trip)
-            {
-                self.drawing.tokens.push(Token { trip: trip.clone(), way, markup });
-            }
+        self.paths(placed, trips);
+        for trip in if self.is_still { &[] } else { trips } {
+            let straight = |(way, markup): ([Point; 2], String)| Token {
+                trip: trip.clone(),
+                way: way.into(),
+                markup,
+            };
+            self.drawing.tokens.extend(match trip.kind {
+                Kind::Copy | Kind::Confirm => self.on_path(placed, trip),
+                _ => self.token(placed, trip).map(straight),
+            });
         }
     }
 
@@ -113,48 +113,6 @@ impl Canvas<'_> {
         Some(())
     }
 
-    /// A fetch begins at the follower's next empty place, and points at the leader.
-    fn fetch(&mut self, placed: &Placed, row: &Row) -> Option<()> {
-        let would_flash = self.is_still && *placed.instant.motion != Motion::Paused;
-        let fetch = row.fetch.filter(|own| own.is_cut || !would_flash)?;
-        let ((_, from), (leader, to)) = (placed.row(row.broker)?, placed.row(fetch.leader)?);
-        let tone = if fetch.is_cut { Tone::Bad } else { Tone::Accent };
-        let place = |y| around(placed.folds.x(row.end) + 1.0, y, CELL - 1.0, CELL - 1.0);
-        self.add(
-            Layer::Records,
-            rounded(&format!("f-hollow f-dashed {}", class(tone)), place(from), 5.0),
-        );
-        self.centred(Pen::new(class(tone)).bold(LARGE), "?", place(from));
-        if leader.end <= row.end {
-            self.add(Layer::Records, rounded("f-thin f-dashed f-muted", place(to), 5.0));
-        }
-        let (x, down) = (place(from).x + 14.0, (to - from).signum());
-        self.arrow(
-            (tone, fetch.is_cut),
-            (x, from + 15.0 * down),
-            &format!("V{}", Num(to - 16.0 * down)),
-        );
-        self.stroke(
-            tone,
-            (x - 4.0, to - 21.0 * down),
-            &format!("l4 {} 4 {}", Num(5.0 * down), Num(-5.0 * down)),
-        );
-        if fetch.is_cut {
-            // Between tight rows, the sign would meet a note or a cell.
-            let at = match placed.pane.has_notes_below || placed.pane.row < ROW_TIGHT {
-                true => (x + 13.0, from - 12.0),
-                false => (x, from + (placed.pane.row / 2.0 - 3.0) * down),
-            };
-            self.link(
-                placed.instant,
-                (Party::Broker(fetch.leader), Party::Broker(row.broker)),
-                at,
-                true,
-            );
-        }
-        Some(())
-    }
-
     fn arrow(&mut self, (tone, is_cut): (Tone, bool), from: Point, outline: &str) {
         let cut = if is_cut { " f-cut" } else { "" };
         self.add(Layer::Arrows, path(&format!("f-sign {}{cut}", class(tone)), from, outline));
@@ -162,7 +120,13 @@ impl Canvas<'_> {
 
     /// The sign of a cut, which is the link's button. A picture that stands alone marks a sound
     /// link too.
-    fn link(&mut self, instant: &Instant, (from, to): (Party, Party), at: Point, is_cut: bool) {
+    pub(super) fn link(
+        &mut self,
+        instant: &Instant,
+        (from, to): (Party, Party),
+        at: Point,
+        is_cut: bool,
+    ) {
         if is_cut {
             self.add(Layer::Texts, badge(Tone::Bad, at, CROSS));
             let [one, other] =
@@ -179,11 +143,9 @@ impl Canvas<'_> {
         }
     }
 
-    fn token(&mut self, placed: &Placed, trip: &Trip) -> Option<([Point; 2], String)> {
+    fn token(&self, placed: &Placed, trip: &Trip) -> Option<([Point; 2], String)> {
         let x = placed.folds.x(trip.offsets.start);
-        // A message stays between its follower and the next row, and never rests in another log.
-        let next_row =
-            |follower: f64, leader: f64| follower + placed.pane.row * (leader - follower).signum();
+
         // Without a card, a producer's records come from above, into the next empty place.
         let way_in = |client, id| {
             let (row, y) = placed.row(id)?;
@@ -192,7 +154,7 @@ impl Canvas<'_> {
             Some(self.way_in(placed, client, y).unwrap_or([(x, top), (x, y)]))
         };
         Some(match (trip.kind, trip.from, trip.to) {
-            (Kind::Send, client, Party::Broker(id)) => (way_in(client, id)?, counted(trip, 0.0)),
+            (Kind::Send, client, Party::Broker(id)) => (way_in(client, id)?, counted(trip)),
             (Kind::Acknowledge | Kind::Refuse, Party::Broker(id), client) => {
                 let [to, from] = way_in(client, id)?;
                 let (tone, sign) = if trip.kind == Kind::Refuse {
@@ -202,27 +164,7 @@ impl Canvas<'_> {
                 };
                 ([from, to], badge(tone, (0.0, 0.0), sign))
             }
-            (Kind::Confirm, Party::Broker(id), Party::Broker(leader)) => {
-                let ((row, from), (_, to)) = (placed.row(id)?, placed.row(leader)?);
-                let (x, down) = (placed.folds.x(row.end) + 15.0, 17.0 * (to - from).signum());
-                row.fetch.filter(|own| !own.is_cut)?;
-                (
-                    [(x, from + down), (x, next_row(from, to) - down)],
-                    rounded("f-solid f-accent", around(-3.5, 0.0, 7.0, 7.0), 4.0),
-                )
-            }
-            (Kind::Copy, Party::Broker(leader), Party::Broker(id)) => {
-                let ((_, from), (_, to)) = (placed.row(leader)?, placed.row(id)?);
-                let middle = x + CELL / 2.0;
-                self.add(Layer::Arrows, path("f-trail", (middle, from), &format!("V{}", Num(to))));
-                // Between the rows of a narrow log, a copy would cover the notes.
-                if self.drawing.sketch.elements.iter().any(|own| own.0 == Layer::Grounds)
-                    && placed.instant.shows(Part::Details)
-                {
-                    return None;
-                }
-                ([(x, next_row(to, from)), (x, to)], placed.copy(trip))
-            }
+
             (Kind::Read, Party::Broker(id), Party::Consumer(member)) => {
                 let mut readers = placed.log.readers.iter().zip(&placed.pane.readers);
                 let (_, lines) = readers.find(|own| own.0.members.contains(&member))?;

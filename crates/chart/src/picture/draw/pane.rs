@@ -1,7 +1,9 @@
 //! One partition: its heading, and each row with its cells and its note.
 
 use super::labels::{Line, Side, fit, pen, wrapped};
+use super::paths::{self, Path};
 use super::{Canvas, around, new_target};
+use crate::claims::{OfHarm, OfReplica};
 use crate::look::{CELL, CHIP, COLUMN, LINE, Tone};
 use crate::picture::content::grid::role_mark;
 use crate::picture::content::{Instant, Log, Note, Rank, Row};
@@ -12,7 +14,7 @@ use crate::picture::rendered::{Node, Target};
 use crate::picture::sketch::{Layer, rounded};
 use crate::picture::trips::Trip;
 use crate::shapes::Rect;
-use crate::words::band_name;
+
 use highwater_words::count;
 
 /// From a cell or a line to the note beside it.
@@ -24,6 +26,7 @@ pub(super) struct Placed<'a> {
     pub pane: &'a Pane,
     pub log: &'a Log,
     pub folds: Folds,
+    pub paths: Vec<Path>,
 }
 
 impl Placed<'_> {
@@ -32,26 +35,17 @@ impl Placed<'_> {
         self.pane.names.is_none_or(|names| names[2] <= self.pane.band.x)
     }
 
-    /// Where the lines and arrows begin and end that cross a row after its `own` cells.
-    fn obstacles(&self, (row, index): (&Row, usize), own: f64) -> (f64, f64) {
+    /// Where the lines and paths begin and end that cross a row after its `own` cells.
+    fn obstacles(&self, index: usize, own: f64) -> (f64, f64) {
         let Placed { pane, log, folds, .. } = self;
-        let lines = [&log.high_watermark, &log.last_stable]
-            .into_iter()
-            .flatten()
-            .filter(|_| index >= self.first_marked());
-        let fetches = log.rows.iter().filter(|other| {
-            let ends = other
-                .fetch
-                .and_then(|fetch| pane.row_of(fetch.leader).zip(pane.row_of(other.broker)));
-            other.broker != row.broker
-                && ends
-                    .is_some_and(|(one, other)| (one.min(other)..=one.max(other)).contains(&index))
-        });
-        let obstacles = lines
-            .map(|line| (folds.x(line.0), 0.0))
-            .chain(fetches.map(|other| (folds.x(other.end), COLUMN)));
+        let lines = [&log.high_watermark, &log.last_stable].into_iter().flatten();
+        let lines =
+            lines.filter(|_| index >= self.first_marked()).map(|line| (folds.x(line.0), 0.0));
+        let paths = self.paths.iter().filter(|path| path.rows.contains(&index));
+        let paths =
+            paths.map(|path| (path.x - pane.path_pitch / 2.0, pane.path_pitch - BESIDE / 2.0));
         let (mut next, mut last) = (pane.end, own);
-        for (x, width) in obstacles.filter(|(x, width)| x + width > own) {
+        for (x, width) in lines.chain(paths).filter(|(x, width)| x + width > own) {
             (next, last) = (next.min(x), last.max(x + width));
         }
         (next, last)
@@ -68,7 +62,9 @@ impl Canvas<'_> {
     /// The `heading` of one of two runs takes the place of the partition's name.
     pub fn pane(&mut self, instant: &Instant, pane: &Pane, heading: Option<&str>, trips: &[Trip]) {
         let log = &instant.log(trips, pane.brokers.is_empty());
-        let placed = &Placed { instant, pane, log, folds: Folds::new(log, pane.left, pane.right) };
+        let folds = Folds::new(log, (pane.left, pane.right), self.tip_cells);
+        let paths = paths::all(pane, log, &folds, trips);
+        let placed = &Placed { instant, pane, log, folds, paths };
         self.point = None;
         self.heading(placed, heading);
         self.band(instant, pane, log);
@@ -95,7 +91,7 @@ impl Canvas<'_> {
             self.target(instant, Node::Lost, rect, "");
         }
         if pane.hidden > 0 {
-            let note = Note::plain(Tone::Muted, instant.words().more_replicas(&count(pane.hidden)));
+            let note = Note::name(Tone::Muted, instant.words().more_replicas(&count(pane.hidden)));
             self.label(&note, Line::of(pane, pane.marks), 0.0, &[Side::Near]);
         }
     }
@@ -113,17 +109,13 @@ impl Canvas<'_> {
         };
         let parts: Vec<Target> = log.rows.iter().filter_map(replica).collect();
         if pane.heading.is_some() || instant.flow.cast.is_whole {
-            self.say(
-                instant,
-                own.unwrap_or(&name),
-                &[&instant.words().replicas(&count(instant.now.replicas.len()))],
-                &[],
-            );
+            let replicas = instant.replication(&[id]);
+            self.say(instant, own.unwrap_or(&name), &[], replicas.as_slice());
         }
         if let Some(y) = pane.heading {
             let short = own.and_then(|own| own.split([':', '：']).next()).unwrap_or_default();
             let note =
-                own.map_or_else(|| instant.heading(), |own| Note::plain(Tone::Ink, own).or(short));
+                own.map_or_else(|| instant.heading(), |own| Note::name(Tone::Ink, own).or(short));
             width = self
                 .name(
                     &note,
@@ -135,7 +127,8 @@ impl Canvas<'_> {
                 + 8.0;
             self.take(Line::of(pane, y), pane.area.x, pane.area.x + width + 8.0);
             if self.had_losses && instant.flow.losses.end().is_none() {
-                let note = Note::plain(Tone::Ink, instant.words().lost("0"));
+                let none = OfHarm::Lost { within: Some(id), records: 0, is_all: true };
+                let note = instant.figure(Tone::Ink, none);
                 self.label(&note, Line::of(pane, y), 0.0, &[Side::Near]);
             }
         }
@@ -151,15 +144,19 @@ impl Canvas<'_> {
         let (Placed { instant, pane, folds, .. }, id) = (placed, row.broker);
         let own = instant.now.replicas.iter().find(|own| own.broker == id);
         let band = own.and_then(|own| own.band).filter(|_| instant.shows(Part::Details));
-        let role = band.map_or(row.role.longest(), |band| band_name(band, instant.flow.lang));
-        let end =
-            instant.words().log_end(&count(own.and_then(|own| own.log_end_offset).unwrap_or(0)));
+        let band = band.map(|band| instant.claim(OfReplica::State(band).of(id)));
+        let role = band.as_ref().unwrap_or(&row.role.wordings).longest();
+        let end = own.and_then(|own| own.log_end_offset).unwrap_or(0);
+        let end = instant.claim(OfReplica::LogEnd(end).of(id));
+        let source = row.source.filter(|source| !source.is_cut);
+        let source = source.map(|it| instant.claim(OfReplica::CopiesFrom(it.broker).of(id)));
+        let source = source.unwrap_or_default();
         let [behind, alone] =
             [&row.behind, &row.alone].map(|own| own.as_ref().map_or("", |own| own.note.longest()));
         let hint = self.say(
             instant,
             &instant.name(Node::Broker(id)),
-            &[role, &end, behind, alone],
+            &[role, end.longest(), source.longest(), behind, alone],
             &row.notes,
         );
         let Some(index) = pane.row_of(id) else { return };
@@ -179,7 +176,7 @@ impl Canvas<'_> {
         self.broker(instant, pane, (id, role), &hint);
         let is_told =
             notes.iter().take(2).any(|note| note.part == Part::Lost && note.tone == Tone::Accent);
-        if role.texts != row.role.texts
+        if role.wordings != row.role.wordings
             && (row.leads && !is_told || notes.is_empty() && !row.is_in_isr)
         {
             notes.insert(notes.partition_point(|note| note.rank == Rank::Point), &row.role);
@@ -203,34 +200,27 @@ impl Canvas<'_> {
         (row, index): (&'n Row, usize),
         mut notes: Vec<&'n Note>,
     ) {
-        let Placed { pane, log, folds, instant } = placed;
-        let after =
-            |row: &Row| folds.x(row.former_end) + if row.fetch.is_some() { COLUMN } else { 0.0 };
-        let (own, y) = (after(row), pane.middle(index));
-        let (next, mut last) = placed.obstacles((row, index), own);
-        // Copies arrive after the last cell of a follower that runs.
-        let is_copying = !row.leads
-            && instant.now.leader.is_some()
-            && row.fetch.is_none_or(|own| !own.is_cut)
-            && instant.serves(row.broker);
-        if is_copying || row.behind.is_some() {
-            last = log
-                .rows
-                .iter()
-                .filter(|other| other.leads)
-                .fold(last, |last, leader| last.max(folds.x(leader.end)));
-        }
-        let mut is_gap_free = !is_copying;
+        let Placed { pane, log, folds, .. } = placed;
+        let (own, y) = (folds.x(row.former_end), pane.middle(index));
+        let (next, mut last) = placed.obstacles(index, own);
+        let ends_here = |path: &&Path| [path.follower, path.source.broker].contains(&row.broker);
+        let path = placed.paths.iter().find(ends_here);
+        let mut is_gap_free = path.is_none();
         if let Some(behind) = &row.behind {
-            let note = behind.note.clone().or(&count(behind.offsets.end - behind.offsets.start));
-            match self.measure(
-                &note,
-                (own + 3.0, next.min(folds.x(behind.offsets.end)) - 7.0),
-                y + 4.0,
-            ) {
-                true => is_gap_free = false,
-                false => notes.push(&behind.note),
-            }
+            let leader = log.rows.iter().filter(|other| other.leads);
+            last = leader.fold(last, |last, leader| last.max(folds.x(leader.end)));
+            let note = behind.note.clone().or(count(behind.offsets.end - behind.offsets.start));
+            let (from, to) = (own + 3.0, next.min(folds.x(behind.offsets.end)) - 7.0);
+            // Nothing travels on a path that is cut, so the note can stand on it.
+            let is_written = match path.map(|path| path.source.is_cut) {
+                Some(true) => {
+                    self.note(&behind.note, (from + 8.0, y - 5.0), to - from - 8.0).is_some()
+                }
+                Some(false) => false,
+                None => self.measure(&note, (from, to), y + 4.0),
+            };
+            is_gap_free &= !is_written;
+            notes.extend((!is_written).then_some(&behind.note));
         }
         if pane.sessions.is_some() {
             return self.notes_below(placed, (row, y), &notes);
@@ -257,7 +247,7 @@ impl Canvas<'_> {
     fn notes_beside(&mut self, mut notes: Vec<&Note>, (x, y): (f64, f64), room: f64) {
         if let Some(first) = notes.first().filter(|own| own.rank != Rank::Point)
             && (notes.len() == 1 || fit(first, room).is_none())
-            && let Some([one, two]) = wrapped(first, room).as_deref()
+            && let Some([one, two]) = wrapped(first, room, 2).as_deref()
         {
             self.write(first, (one, room), (x, y - 3.0));
             return self.write(first, (two, room), (x, y - 3.0 + LINE));
@@ -273,9 +263,7 @@ impl Canvas<'_> {
     fn notes_below(&mut self, placed: &Placed, (row, y): (&Row, f64), notes: &[&Note]) {
         let Placed { pane, folds, instant, .. } = placed;
         let (mut x, y) = (pane.left, y + CELL / 2.0 + 12.5);
-        let second = notes
-            .get(1)
-            .and_then(|own| own.texts.rsplit('|').next().map(|text| pen(own).width(text) + 26.0));
+        let second = notes.get(1).map(|own| pen(own).width(own.wordings.shortest()) + 26.0);
         for (note, kept) in notes.iter().zip([second.unwrap_or(0.0), 0.0]) {
             let Some(wording) = fit(note, pane.end - x - kept).or_else(|| fit(note, pane.end - x))
             else {
@@ -286,10 +274,9 @@ impl Canvas<'_> {
                 x = x.max(folds.x(row.former_end).min(pane.end) - wording.1 - 4.0);
             }
             let ground = if row.is_in_isr { "f-wash" } else { "f-ground" };
-            self.add(
-                Layer::Grounds,
-                rounded(ground, around(x - 2.0, y - 4.0, wording.1 + 4.0, 14.0), 0.0),
-            );
+            let rect = around(x - 2.0, y - 4.0, wording.1 + 4.0, 14.0);
+            self.add(Layer::Grounds, rounded(ground, rect, 0.0));
+            self.grounds.push(rect);
             self.write(note, wording, (x, y));
             x += wording.1 + 8.0;
         }

@@ -8,6 +8,7 @@ use crate::look::{LINE, Tone};
 use crate::picture::content::{Bracket, Note, Rank, Reading};
 use crate::picture::sketch::{Layer, Pen, class, path};
 use crate::svg::Num;
+use crate::terms::Term;
 use highwater_protocol::Offset;
 use highwater_sim::ledger::harms::Kind;
 use highwater_words::count;
@@ -21,7 +22,7 @@ impl Placed<'_> {
         self.folds.x(offset) - GAP / 2.0
     }
 
-    fn extent(&self, bracket: &Bracket) -> (f64, f64) {
+    pub(super) fn extent(&self, bracket: &Bracket) -> (f64, f64) {
         (self.folds.x(bracket.offsets.start), self.folds.x(bracket.offsets.end) - GAP)
     }
 }
@@ -63,6 +64,7 @@ impl Canvas<'_> {
                 0.0,
             );
         }
+        self.replaced(placed);
         rest.into_iter().for_each(|own| _ = self.bracket(placed, own));
         self.numbers(placed);
         let pointers = log.readers.iter().flat_map(|own| [&own.position, &own.committed]).flatten();
@@ -70,7 +72,8 @@ impl Canvas<'_> {
             .readers
             .iter()
             .flat_map(|own| own.lag.iter().chain(&own.misread))
-            .chain(&log.brackets);
+            .chain(&log.brackets)
+            .chain(log.replaced.iter().map(|own| &own.bracket));
         let all =
             log.harm.iter().chain(pointers.map(|own| &own.1)).chain(brackets.map(|own| &own.note));
         let all: Vec<&str> = all.map(Note::longest).collect();
@@ -96,9 +99,20 @@ impl Canvas<'_> {
             let is_right = is_shared || instant.now.last_stable_offset.is_some();
             let first = if is_right { Side::Right } else { Side::Left };
             let sides: [&[Side]; 3] = [&[first], &[Side::Left, Side::Right], &[Side::Near]];
-            sides[usize::from(!is_right && pane.heading.is_none())..]
-                .iter()
-                .any(|sides| self.label(note, line, placed.before(*offset), sides));
+            let sides = &sides[usize::from(!is_right && pane.heading.is_none())..];
+            // Newer records need the room at its left.
+            let shortened = log
+                .replaced
+                .as_ref()
+                .map(|_| Note { wordings: note.wordings[1..].to_vec().into(), ..*note });
+            let x = placed.before(*offset);
+            if shortened.as_ref().is_some_and(|short| self.label(short, line, x, &[Side::Right]))
+                || sides
+                    .iter()
+                    .any(|sides| self.label(shortened.as_ref().unwrap_or(note), line, x, sides))
+            {
+                self.explain(Term::HighWatermark);
+            }
             self.drawing.said.push(instant.words().committed_said(&count(*offset)));
         }
         if let Some((offset, note)) = &log.last_stable {
@@ -127,9 +141,15 @@ impl Canvas<'_> {
         let x = |pointer: &(Offset, Note)| placed.before(pointer.0);
         match (&reading.committed, &reading.position) {
             (Some(committed), Some(position)) if committed.0 == position.0 => {
-                let both = position.1.reworded(&|text| placed.instant.words().pointer_both(text));
+                let words = placed.instant.names().words;
+                let both = match placed.log.readers.len() {
+                    1 => position.1.reworded(&|text| placed.instant.words().pointer_both(text)),
+                    _ => committed
+                        .1
+                        .reworded(&|text| words.listed(text, position.1.wordings.shortest())),
+                };
                 self.label(
-                    &both.or(&position.1.texts),
+                    &both.or(position.1.wordings.clone()),
                     line,
                     x(position),
                     &[Side::Left, Side::Right],
@@ -137,7 +157,9 @@ impl Canvas<'_> {
             }
             (Some(committed), Some(position)) => {
                 self.label(&position.1, line, x(position), &[Side::Right, Side::Left]);
-                self.label(&committed.1, line, x(committed), &[Side::Left, Side::Right]);
+                if self.label(&committed.1, line, x(committed), &[Side::Left, Side::Right]) {
+                    self.explain(Term::CommittedOffset);
+                }
             }
             (Some(only), None) | (None, Some(only)) => {
                 // The lag is at its right.
@@ -182,8 +204,8 @@ impl Canvas<'_> {
                 continue;
             };
             let text = match offsets.end - offsets.start {
-                1 => format!("#{first}|…{:02}", first % 100),
-                size if first + size.unsigned_abs() == last + 1 => format!("#{first}–{last}"),
+                1 => vec![format!("#{first}"), format!("…{:02}", first % 100)],
+                size if first + size.unsigned_abs() == last + 1 => vec![format!("#{first}–{last}")],
                 _ => continue,
             };
             let is_odd = log.focus.as_ref().is_some_and(|focus| focus.contains(&offsets.start));

@@ -60,7 +60,7 @@ impl Canvas<'_> {
                     rounded(&format!("f-solid {}", class(note.tone)), rest, 4.0),
                 );
             }
-            self.text(Pen::new(class(note.tone)), &note.texts, (x, y + 19.0), room + 4.0);
+            self.text(Pen::new(class(note.tone)), &note.wordings, (x, y + 19.0), room + 4.0);
             self.say(instant, &instant.name(Node::Broker(*id)), &[note.longest()], &[]);
         }
         Some(())

@@ -1,11 +1,16 @@
 //! Who is in the picture of a partition, and what the ledger has about each client. Of a large
 //! cluster, only the nodes that matter for the partition have a place.
 
+use crate::claims::Client;
+use highwater_sim::waits::Waiter;
+
 use super::is_touched;
 use crate::topics::ordinary;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{ErrorCode, Event, NodeId, Offset, PartitionId, Time, order};
-use highwater_sim::ledger::{DELAY, Fate, Interval, ProgramLedger, Repeat, Skip, total};
+use highwater_sim::ledger::{
+    Answer, DELAY, Fate, Interval, ProgramLedger, RecordRun, Repeat, Skip, total,
+};
 use highwater_sim::{Ledger, PartitionHistory, Run, TraceEvent};
 use std::cmp::Reverse;
 
@@ -34,6 +39,8 @@ pub struct Writer {
     pub elsewhere: Option<PartitionId>,
     pub outages: Vec<Interval>,
     pub refusals: Vec<Refusal>,
+    /// When its writes began to fail with an error, or with a timeout; ascending.
+    pub errors: Vec<(Time, Option<ErrorCode>)>,
 }
 
 /// A broker kept refusing a producer's records.
@@ -42,6 +49,12 @@ pub struct Refusal {
     pub broker: NodeId,
     pub partition: PartitionId,
     pub error: ErrorCode,
+}
+
+impl Refusal {
+    pub fn is_of_minimum(&self) -> bool {
+        matches!(self.error, ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend)
+    }
 }
 
 /// A consumer group, or a consumer without one.
@@ -57,6 +70,16 @@ pub struct Reader {
     pub missed: Vec<(Time, Offset, Offset)>,
     /// When its coordinator couldn't commit.
     pub stuck: Vec<Interval>,
+}
+
+impl Reader {
+    pub fn client(&self) -> Client {
+        self.group.map_or(Client::Consumer(self.members[0].into()), |id| Client::Group(id.0.into()))
+    }
+
+    pub fn waiter(&self) -> Waiter {
+        self.group.map_or(Waiter::Consumer(self.members[0]), Waiter::Group)
+    }
 }
 
 /// Its counts are those at the end of the run so far, which is the instant that a live page shows.
@@ -152,9 +175,22 @@ fn writers(run: &Run, ledger: &Ledger, only: Option<&PartitionHistory>) -> Vec<W
             elsewhere: (only.is_some() && here.is_none()).then_some(partition),
             outages: account.outages.of_partition(partition).to_vec(),
             refusals: Vec::new(),
+            errors: errors(&account.runs),
         })
     });
     writers.collect()
+}
+
+fn errors(runs: &[RecordRun]) -> Vec<(Time, Option<ErrorCode>)> {
+    let failed = runs.iter().filter_map(|records| match records.answer {
+        Answer::Refused(error) => Some((records.answered?.0, Some(error))),
+        Answer::TimedOut => Some((records.answered?.0, None)),
+        Answer::Acknowledged | Answer::Pending => None,
+    });
+    let mut all = Vec::from_iter(failed);
+    order::sort_by_key(&mut all, |own| own.0);
+    all.dedup_by_key(|own| own.1);
+    all
 }
 
 /// In any partition, since a producer's figures count them all.

@@ -54,7 +54,10 @@ fn landmarks(log: &Log) -> Vec<Offset> {
     all.extend(pointers.chain([&log.last_stable]).flatten().map(|own| own.0));
     let spans = log.rows.iter().flat_map(|row| &row.spans);
     let spans = spans.filter(|own| {
-        matches!(own.1, State::Lost | State::Alone | State::Deleted | State::Uncommitted)
+        matches!(
+            own.1,
+            State::Lost | State::Newer | State::Alone | State::Deleted | State::Uncommitted
+        )
     });
     let brackets = log.brackets.iter().chain(log.readers.iter().flat_map(|own| &own.misread));
     let ranges = spans.map(|own| &own.0).chain(brackets.map(|own| &own.offsets));
@@ -63,7 +66,7 @@ fn landmarks(log: &Log) -> Vec<Offset> {
     all
 }
 
-fn breaks(log: &Log, room: f64) -> Vec<Offset> {
+fn breaks(log: &Log, room: f64, tip_cells: Option<Offset>) -> Vec<Offset> {
     let (landmarks, most) = (landmarks(log), (room / COLUMN) as usize);
     let end = landmarks.iter().copied().max().unwrap_or(0);
     if end <= most as Offset && !log.is_fast {
@@ -91,11 +94,11 @@ fn breaks(log: &Log, room: f64) -> Vec<Offset> {
     let running = log.rows.iter().filter(|row| row.spans[0].1 != State::Down);
     let tip = running.map(|row| row.end).max().unwrap_or(0);
     // Long numbers side by side are hard to read, and a harm is opened whole or not at all.
-    let cells = match end {
+    let cells = tip_cells.unwrap_or(match end {
         ..=100 => most as Offset,
         _ if tip < end => 0,
         _ => 3,
-    };
+    });
     let is_in_harm =
         |offset| log.focus.as_ref().is_some_and(|own| own.start < offset && offset < own.end);
     let is_open = log.focus.as_ref().is_some_and(|own| {
@@ -111,9 +114,10 @@ fn breaks(log: &Log, room: f64) -> Vec<Offset> {
 }
 
 impl Folds {
-    pub fn new(log: &Log, left: f64, right: f64) -> Folds {
+    /// Without `tip_cells`, the tip gets as many cells as can be read.
+    pub fn new(log: &Log, (left, right): (f64, f64), tip_cells: Option<Offset>) -> Folds {
         let room = right - left;
-        let breaks = breaks(log, room);
+        let breaks = breaks(log, room, tip_cells);
         let size = if total(&breaks, LARGE) <= room { LARGE } else { SMALL };
         let mut widths: Vec<f64> =
             breaks.windows(2).map(|pair| width(pair[0], pair[1], size)).collect();

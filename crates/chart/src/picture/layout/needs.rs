@@ -104,6 +104,11 @@ impl<'a> Needs<'a> {
         }
     }
 
+    /// The same for a view of the logs alone.
+    pub fn without_cards(self) -> Needs<'a> {
+        Needs { cards: Vec::new(), ..self }
+    }
+
     /// The same on a slide, which has room only for the readers that fared worst.
     pub fn without_scrolling(mut self) -> Needs<'a> {
         let most = if self.is_collapsed && self.logs.len() > 1 { 1 } else { 2 };
@@ -141,6 +146,8 @@ fn cards(flow: &ClusterPicture, run: &Run) -> Vec<CardNeeds> {
     for (index, own) in cast.writers.iter().enumerate() {
         let can_send = flow.can_send(run, Node::Producer(own.producer)).is_some();
         let lines = if has(Part::Acks) || has(Part::Latency) { 3 } else { 0 };
+        // An error takes two lines.
+        let lines = lines + 2 * u8::from(lines > 0 && own.errors.len() + own.refusals.len() > 0);
         add(has(Part::Producers), Role::Writer(index), can_send.into(), lines);
     }
     for (index, own) in cast.readers.iter().enumerate() {

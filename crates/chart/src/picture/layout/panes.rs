@@ -67,6 +67,8 @@ pub struct Pane {
     pub right: f64,
     pub end: f64,
     pub has_notes_below: bool,
+    /// From one follower's path to the next; 0 if there are none.
+    pub path_pitch: f64,
     /// The controller, if it stands beside the rows.
     pub sessions: Option<Rect>,
     /// The baselines of its labels.
@@ -96,15 +98,21 @@ impl Pane {
         }
     }
 
-    /// Shares the room from `left` to `end` between cells and notes.
+    /// Shares the room from `left` to `end` between cells, paths and notes. The rows without a path
+    /// have its room for their notes, so the paths take only half of theirs from the cells.
     fn across(&mut self, left: f64, end: f64, is_pair: bool) {
-        let room = end - left;
+        let (room, followers) = (end - left, self.brokers.len().saturating_sub(1) as f64);
+        let most = if room >= 2.0 * NOTES + LOG { 4.0 * COLUMN } else { 2.0 * COLUMN };
+        self.path_pitch =
+            if followers > 0.0 { (most / followers).min(COLUMN).floor() } else { 0.0 };
+        let paths = self.path_pitch * followers;
+        let notes = NOTES + paths / 2.0;
         self.has_notes_below =
-            room - NOTES < LOG - if is_pair { COLUMN } else { 0.0 } && self.row >= ROW_WITH_NOTE;
+            room - notes < LOG - if is_pair { COLUMN } else { 0.0 } && self.row >= ROW_WITH_NOTE;
         let beside = match self.has_notes_below {
-            false if room - NOTES >= LOG + COLUMN => NOTES,
-            false if !self.brokers.is_empty() => room * 0.36,
-            _ => 1.5 * COLUMN,
+            false if room - notes >= LOG + COLUMN => notes,
+            false if !self.brokers.is_empty() => room * 0.36 + paths / 2.0,
+            _ => paths.max(1.5 * COLUMN),
         };
         (self.left, self.right, self.end) = (left, (end - beside).floor(), end);
     }
@@ -116,7 +124,7 @@ impl Pane {
         self.sessions = Some(Rect::from_edges(x, top, x + width, self.band.bottom()));
         self.band.width -= width + 4.0;
         (self.right, self.end) = ((x - way).max(self.left + COLUMN), x - 6.0);
-        self.has_notes_below = true;
+        (self.has_notes_below, self.path_pitch) = (true, 0.0);
     }
 
     /// Gives out the baselines below the rows.
@@ -203,7 +211,7 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
         }
         if needs.has_heartbeats {
             pane.add_sessions(top, width < NARROW);
-        } else if needs.is_figure() && pane.has_notes_below {
+        } else if needs.is_figure() && pane.has_notes_below && kept <= 2 {
             pane.right = pane.end - COLUMN;
         }
         pane.area = Rect { y: top, ..pane.band };

@@ -5,7 +5,7 @@ use highwater_sim::waits::Ending;
 use highwater_words::count;
 
 use super::{Story, StoryWriter};
-use crate::causes::{Cause, Causes, Faults};
+use crate::causes::{Cause, Causes, Faults, Role};
 use crate::message::Sentences;
 
 /// So many lines of the script are listed by number.
@@ -55,8 +55,24 @@ impl StoryWriter<'_> {
         }
     }
 
-    /// The faults that play no part, unless they are at the root of a wait that the story tells.
     pub fn bystanders(&self, story: &Story) -> Option<String> {
+        let lines = self.sentences.line_numbers(self.why.causes()?, &self.idle_faults(story)?)?;
+        Some(highwater_words::cause(self.sentences.lang()).bystanders(&lines))
+    }
+
+    /// The line of each fault whose role is known.
+    pub fn roles(&self, story: &Story) -> Vec<(u32, Role)> {
+        let Some((causes, idle)) = self.why.causes().zip(self.idle_faults(story)) else {
+            return Vec::new();
+        };
+        let is_idle = |line| idle.iter().any(|fault| causes.faults[*fault].line == Some(line));
+        let mut roles = causes.roles();
+        roles.retain(|(line, role)| *role != Role::Bystander || is_idle(*line));
+        roles
+    }
+
+    /// The faults that play no part, unless they are at the root of a wait that the story tells.
+    fn idle_faults(&self, story: &Story) -> Option<Faults> {
         let causes = self.why.causes()?;
         let is_idle = |line: &usize| {
             let first = causes.faults[*line].actions[0];
@@ -71,9 +87,7 @@ impl StoryWriter<'_> {
                 story.told.contains(&first) && behind_waits.any(|it| it.action == first);
             !is_remedy && !is_behind_wait
         };
-        let idle = causes.found.bystanders.iter().copied().filter(is_idle).collect();
-        let lines = self.sentences.line_numbers(causes, &idle)?;
-        Some(highwater_words::cause(self.sentences.lang()).bystanders(&lines))
+        Some(causes.found.bystanders.iter().copied().filter(is_idle).collect())
     }
 }
 

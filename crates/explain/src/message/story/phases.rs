@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use highwater_protocol::{Micros, NodeId, order};
+use highwater_protocol::{Micros, order};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::ledger::harms::{Kind, Operation, Throttled};
 use highwater_sim::waits::{WaitKind, Waiter};
@@ -10,45 +10,14 @@ use highwater_words::count;
 
 use super::StoryWriter;
 use super::steps::{Candidate, Origin, Priority};
-use crate::diagnosis::{ClientPhase, Obstacle, RootCause, Rule};
+use crate::diagnosis::{ClientPhase, Obstacle, Rule, Share, grouped};
 use crate::message::figures::rough_duration;
 use crate::why::{both, each_once};
 
-/// More obstacles with the same reason are one step, whichever nodes they are about.
-const APART_MAX: usize = 2;
-
-/// Puts items with the same key together, unless they are few and about different nodes.
-fn grouped<T: Copy, Key: PartialEq>(
-    items: &[T],
-    key: impl Fn(T) -> Key,
-    nodes: impl Fn(T) -> Vec<NodeId>,
-) -> Vec<Vec<T>> {
-    let mut groups: Vec<Vec<T>> = Vec::new();
-    for &item in items {
-        let is_frequent = items.iter().filter(|it| key(**it) == key(item)).count() > APART_MAX;
-        let is_its = |group: &&mut Vec<T>| {
-            key(group[0]) == key(item) && (is_frequent || nodes(group[0]) == nodes(item))
-        };
-        match groups.iter_mut().find(is_its) {
-            Some(group) => group.push(item),
-            None => groups.push(vec![item]),
-        }
-    }
-    groups
-}
-
 impl StoryWriter<'_> {
     pub(super) fn phases(&self) -> Vec<Candidate> {
-        let causes = self.diagnosis.causes(self.diagnosis.first_kind()).iter();
-        let causes = causes.filter(|it| it.wait.is_some() && it.bug.is_none() && it.amount > 0);
-        let mut causes: Vec<&RootCause> = causes.collect();
-        order::sort_by_key(&mut causes, |cause| cause.wait.as_ref().map(|wait| wait.when));
-        let whole: u64 = causes.iter().map(|cause| cause.amount).sum();
-        let nodes =
-            |cause: &RootCause| Vec::from_iter(obstacles(&[cause]).flat_map(|it| it.nodes.clone()));
-        let of_first = grouped(&causes, RootCause::likeness, nodes);
-        let mut all =
-            Vec::from_iter(of_first.iter().filter_map(|it| self.share_of_harm(it, whole)));
+        let shares = self.diagnosis.shares();
+        let mut all = Vec::from_iter(shares.iter().filter_map(|it| self.share_of_harm(it)));
 
         let harms = &self.diagnosis.assessment.harms;
         let others = self.diagnosis.obstacles.iter().filter(|obstacle| {
@@ -57,7 +26,10 @@ impl StoryWriter<'_> {
                     .phases
                     .iter()
                     .any(|it| harms.is_stated(it.kind) && it.kind != Kind::Leaderless)
-                && !obstacles(&causes).any(|known| Arc::ptr_eq(known, obstacle))
+                && !shares
+                    .iter()
+                    .flat_map(Share::obstacles)
+                    .any(|known| Arc::ptr_eq(known, obstacle))
         });
         let key = |it: &Arc<Obstacle>| (it.rule, it.first_wait().map(|wait| wait.kind));
         let others = grouped(&Vec::from_iter(others), key, |obstacle| obstacle.nodes.clone());
@@ -66,18 +38,18 @@ impl StoryWriter<'_> {
     }
 
     /// `None` for a moment that is a small part of the harm.
-    fn share_of_harm(&self, causes: &[&RootCause], whole: u64) -> Option<Candidate> {
+    fn share_of_harm(&self, share: &Share) -> Option<Candidate> {
+        let causes = &share.causes;
         let amount: u64 = causes.iter().map(|cause| cause.amount).sum();
-        let is_lead = causes
-            .iter()
-            .any(|it| self.diagnosis.lead().is_some_and(|lead| std::ptr::eq(lead, *it)));
+
         let when = causes.iter().filter_map(|it| Some(it.wait.as_ref()?.when)).reduce(both)?;
-        let priority = match is_lead || 10 * amount >= whole {
+        let priority = match share.is_large {
             true => Priority::Share,
             false => Some(Priority::OfFirstHarm).filter(|_| when.1.since(when.0) > DELAY)?,
         };
-        let group: Vec<&Arc<Obstacle>> = obstacles(causes).collect();
-        let mut candidate = Candidate { when, ..self.phase(&group, priority) };
+        let group: Vec<&Arc<Obstacle>> = share.obstacles().collect();
+        let mut candidate =
+            Candidate { when, number: share.number, ..self.phase(&group, priority) };
         if causes[0].kind.is_some_and(Kind::is_time) {
             candidate.share = amount;
             if let times @ 2.. = times(&group) {
@@ -218,10 +190,6 @@ impl StoryWriter<'_> {
             0 => t.rebalance(who),
         }
     }
-}
-
-fn obstacles<'a>(causes: &'a [&RootCause]) -> impl Iterator<Item = &'a Arc<Obstacle>> {
-    causes.iter().filter_map(|cause| Some(&cause.wait.as_ref()?.obstacle))
 }
 
 /// Obstacles that overlap count as one time.

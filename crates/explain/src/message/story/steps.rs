@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use highwater_protocol::{Micros, Time, order};
-use highwater_sim::ledger::{DELAY, Interval};
+use highwater_sim::ledger::{DELAY, Interval, clipped, merged};
 use highwater_words::count;
 
 use super::{Step, Story, StoryWriter, sentences_of};
@@ -62,6 +62,8 @@ pub(super) struct Candidate {
     /// The actions of the schedule that it tells.
     pub actions: Vec<u32>,
     pub obstacles: Vec<Arc<Obstacle>>,
+    /// That of its phases in the charts.
+    pub number: Option<usize>,
 }
 
 impl Candidate {
@@ -75,6 +77,7 @@ impl Candidate {
             share: 0,
             actions: Vec::new(),
             obstacles: Vec::new(),
+            number: None,
         }
     }
 
@@ -119,7 +122,9 @@ impl StoryWriter<'_> {
     fn step(&self, all: &[&Candidate], reason: &str) -> Option<Step> {
         let sentence = |clause: &String| paragraph([self.closed(clause.clone())]);
         let lasts = all.iter().any(|candidate| candidate.origin == Origin::Wait);
-        let is_new = |it: &&&Candidate| sentences_of(reason).all(|said| said != sentence(&it.text));
+        let is_new = |it: &&&Candidate| {
+            it.number.is_some() || sentences_of(reason).all(|said| said != sentence(&it.text))
+        };
         let mut rest = all.iter().filter(is_new).peekable();
         let mut clauses = Vec::new();
         while let Some(first) = rest.next() {
@@ -135,11 +140,14 @@ impl StoryWriter<'_> {
         let from = all.iter().map(|candidate| candidate.when.0).min()?;
         let to = all.iter().map(|candidate| candidate.when.1).max()?;
         let is_instant = to.since(from) <= LEAD;
+        let obstacles = all.iter().flat_map(|candidate| &candidate.obstacles);
         (!text.is_empty()).then(|| Step {
             when: (from, if is_instant { from } else { to }),
             text,
             is_wait: lasts && !is_instant,
             share: all.iter().map(|candidate| candidate.share).sum(),
+            numbers: all.iter().filter_map(|candidate| candidate.number).collect(),
+            waits: clipped(&merged(obstacles.map(|it| it.when).collect()), (from, to)).collect(),
         })
     }
 

@@ -124,7 +124,7 @@ fn queries() -> Vec<Query> {
         Query::Records,
         Query::Release,
         Query::Settings(String::new()),
-        Query::Stage,
+        Query::Stage(900),
         Query::State,
         Query::Story,
         Query::Values((width, Some(300))),

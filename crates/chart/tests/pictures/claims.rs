@@ -1,0 +1,263 @@
+//! Every label of the picture and of the charts is true of its run: for all examples, some reported
+//! cases and random scripts. Each kind of claim has its check, or this doesn't compile.
+
+mod clients;
+mod cluster;
+mod harms;
+mod logs;
+mod reports;
+#[allow(dead_code)]
+#[path = "../../../search/tests/truth/scripts.rs"]
+mod scripts;
+
+use crate::run;
+use highwater_chart::claims::{Claim, Statement};
+use highwater_chart::{
+    Account, Chart, ClusterPicture, Extras, Lang, Motion, Options, PanelKind, first_partition,
+};
+use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::{NodeId, Offset, PartitionId, Time};
+use highwater_sim::ledger::Interval;
+use highwater_sim::ledger::harms::Harms;
+use highwater_sim::probe::Probe;
+use highwater_sim::{Ledger, PartitionHistory, Process, Run, Series};
+use std::collections::BTreeSet;
+
+struct Evidence<'a> {
+    run: &'a Run,
+    ledger: Ledger,
+    harms: Harms,
+}
+
+/// The run, as one claim sees it.
+#[derive(Clone, Copy)]
+struct Case<'a> {
+    run: &'a Run,
+    ledger: &'a Ledger,
+    harms: &'a Harms,
+    own: &'a PartitionHistory,
+    span: Interval,
+    /// An instant of the span.
+    time: Time,
+}
+
+impl<'a> Case<'a> {
+    fn id(self) -> PartitionId {
+        self.own.partition
+    }
+
+    fn at(self, time: Time) -> Case<'a> {
+        Case { time, ..self }
+    }
+
+    fn of(self, id: PartitionId) -> Case<'a> {
+        Case { own: self.run.history().partition(id).unwrap(), ..self }
+    }
+
+    /// Instants all over the span, with its first and its last.
+    fn instants(self) -> impl Iterator<Item = Case<'a>> {
+        let (from, to) = (self.span.0.0, self.span.1.0.min(self.run.now().0 + 1));
+        let last = to.saturating_sub(1).max(from);
+        let parts = if from < last { 24 } else { 0 };
+        (0..=parts).map(move |part| self.at(Time(from + (last - from) * part / parts.max(1))))
+    }
+
+    fn always(self, holds: impl Fn(Case<'a>) -> bool) -> bool {
+        self.instants().all(holds)
+    }
+
+    fn value(self, series: &Series) -> i64 {
+        series.at(self.time).unwrap_or(0)
+    }
+
+    fn state(self) -> Option<&'a PartitionRegistration> {
+        Some(&self.own.change_at(self.time)?.2.registration)
+    }
+
+    fn leader(self) -> Option<NodeId> {
+        self.state()?.leader
+    }
+
+    fn isr(self) -> BTreeSet<NodeId> {
+        self.state().iter().flat_map(|state| state.isr.clone()).collect()
+    }
+
+    fn is_short(self) -> bool {
+        (self.isr().len() as i64) < self.value(&self.own.min_insync_replicas)
+    }
+
+    fn mark(self) -> Offset {
+        self.value(&self.own.high_watermark)
+    }
+
+    fn end(self, id: NodeId) -> Offset {
+        self.own.replica(id).map_or(0, |own| self.value(&own.log_end_offset))
+    }
+
+    /// A broker's by the history. That has no other processes.
+    fn process(self, id: NodeId) -> Process {
+        let states = self.run.history().broker(id).map(|own| &own.states);
+        let recorded = states.and_then(|all| all.iter().rfind(|it| it.0 <= self.time));
+        recorded.map_or_else(|| self.probe(|probe| probe.process(id)), |it| it.1)
+    }
+
+    fn serves(self, id: NodeId) -> bool {
+        matches!(self.process(id), Process::Running | Process::Stopping)
+    }
+
+    fn has_working_leader(self) -> bool {
+        let is_online = |id| {
+            let states = &self.own.replica(id).unwrap().states;
+            states.iter().rfind(|it| it.0 <= self.time).is_some_and(|it| !it.1.offline)
+        };
+        self.leader().is_some_and(|id| self.serves(id) && is_online(id))
+    }
+
+    fn is_cut(self, one: NodeId, other: NodeId) -> bool {
+        self.probe(|probe| probe.link(one, other).is_cut)
+    }
+
+    fn probe<T>(self, look: impl FnOnce(&Probe) -> T) -> T {
+        self.run.probe(self.time, look)
+    }
+}
+
+impl<'a> Evidence<'a> {
+    fn new(run: &'a Run) -> Evidence<'a> {
+        let ledger = run.ledger();
+        Evidence { harms: Harms::new(run, &ledger), ledger, run }
+    }
+
+    fn holds(&self, Claim { partition, span, statement }: &Claim) -> bool {
+        let Evidence { run, ledger, harms } = self;
+        let own = run.history().partition(*partition).unwrap();
+        let case = Case { run, ledger, harms, own, span: *span, time: span.0 };
+        match statement {
+            Statement::Node(id, value) => cluster::of_node(case, *id, value),
+            Statement::Controller(value) => cluster::of_controller(case, value),
+            Statement::Partitions(ids, value) => cluster::of_partitions(case, ids, value),
+            Statement::Replica(id, value) => logs::of_replica(case, *id, value),
+            Statement::Log(value) => logs::of_log(case, value),
+            Statement::Producer(index, value) => clients::of_producer(case, *index, value),
+            Statement::Program(value) => clients::of_program(case, *value),
+            Statement::Reader(client, value) => clients::of_reader(case, *client, value),
+            Statement::Group(index, value) => clients::of_group(case, *index, value),
+            Statement::Harm(value) => harms::of_harm(case, value),
+        }
+    }
+
+    /// Those of the charts as the page has them, with every panel, and zoomed; and those of the
+    /// picture all over the run and just after its changes.
+    fn claims(&self) -> Vec<Claim> {
+        let (run, account) = (self.run, Account::new(self.run, &self.ledger));
+        let partition = account.worst().unwrap_or(first_partition(run.history()));
+        let Some(own) = run.history().partition(partition) else { return Vec::new() };
+        let changes =
+            own.changes.iter().map(|it| it.0).chain(run.history().actions.iter().map(|it| it.0));
+        let soon =
+            changes.take(12).flat_map(|time| [1_500, 400_000].map(|later| Time(time.0 + later)));
+        let times = (1..=7).map(|part| Time(run.now().0 * part / 7)).chain(soon);
+        let times = BTreeSet::from_iter(times.filter(|time| *time <= run.now()));
+        let mut claims = Vec::new();
+        let half = Some((Time(run.now().0 / 4), Time(run.now().0 * 3 / 4)));
+        for (panels, window) in [(vec![], None), (vec![], half), (PanelKind::ALL.to_vec(), None)] {
+            let options = Options { partition, panels, window, ..Options::default() };
+            let extras = Extras { has_clock: true, is_whole: true, ..Extras::default() };
+            let (_, overlay) =
+                Chart::with_overlay((run, &account), &options, &mut <_>::default(), extras);
+            claims.extend(times.iter().flat_map(|time| overlay.claims_at(run, *time)));
+            claims.extend(overlay.claims);
+        }
+        let views = [false, true].into_iter().filter(|it| !it || ClusterPicture::has_overview(run));
+        let show =
+            |is_whole| ClusterPicture::showing(run, &self.ledger, (partition, is_whole), Lang::En);
+        let pictures = Vec::from_iter(views.filter_map(show));
+        for time in times {
+            for picture in &pictures {
+                claims.extend(picture.render(run, time, (902, 400), &Motion::Paused, false).claims);
+            }
+        }
+        // A replay is quick only forwards.
+        claims.sort_by_key(|claim| claim.span);
+        claims.dedup();
+        claims
+    }
+}
+
+/// `Replica::Behind`
+fn kind(statement: &Statement) -> String {
+    let text = format!("{statement:?}");
+    let words = text.split(|c: char| !c.is_ascii_alphabetic());
+    let subjects = ["NodeId", "PartitionId", "Consumer", "Group"];
+    let mut words = words.filter(|it| it.starts_with(char::is_uppercase));
+    let subject = words.next().unwrap();
+    format!("{subject}::{}", words.find(|it| !subjects.contains(it)).unwrap())
+}
+
+/// Lists the first false claim of each kind in each script.
+fn check(scripts: impl Iterator<Item = (String, String)>) {
+    let (mut kinds, mut count, mut found) = (BTreeSet::new(), 0, String::new());
+    for (name, script) in scripts {
+        let run = run(&script);
+        let (evidence, mut failed) = (Evidence::new(&run), BTreeSet::new());
+        for claim in evidence.claims() {
+            count += 1;
+            kinds.insert(kind(&claim.statement));
+            if !evidence.holds(&claim) && failed.insert(kind(&claim.statement)) {
+                found += if failed.len() == 1 { &script } else { "" };
+                let (from, to) = claim.span;
+                found +=
+                    &format!("{name} {:?} {from}..{to}: {:?}\n", claim.partition, claim.statement);
+            }
+        }
+    }
+    assert!(
+        found.is_empty(),
+        "of {count} claims of {} kinds, these are false:\n{found}",
+        kinds.len()
+    );
+    assert!(kinds.len() > 40, "{kinds:?}");
+}
+
+#[test]
+fn the_labels_of_the_examples_are_true() {
+    let examples = highwater_scenario::presets::all().iter().map(|own| (own.id, own.script()));
+    check(examples.chain(reports::ALL).map(|(name, script)| (name.into(), script.into())));
+}
+
+/// `HIGHWATER_SEEDS=1000..2000` tries others.
+#[test]
+fn the_labels_of_random_scripts_are_true() {
+    let asked = std::env::var("HIGHWATER_SEEDS").ok().and_then(|text| {
+        let (from, to) = text.split_once("..")?;
+        Some(from.parse().ok()?..to.parse().ok()?)
+    });
+    let seeds = asked.unwrap_or(0..u64::from(highwater_testing::cases(140)));
+    let makers = [
+        scripts::script,
+        scripts::with_group,
+        scripts::with_administrator,
+        scripts::with_racks,
+        scripts::with_transactions,
+        scripts::with_limits,
+        scripts::with_keys,
+    ];
+    check(seeds.map(|seed| (format!("seed {seed}"), makers[seed as usize % makers.len()](seed))));
+}
+
+#[test]
+fn a_claim_about_another_time_is_noticed() {
+    let run = run(reports::TWO_DOWN);
+    let evidence = Evidence::new(&run);
+    let claims = evidence.claims();
+    let moved = |claim: &Claim| {
+        let later = |time: Time| Time((time.0 + 17_000_000).min(run.now().0));
+        Claim { span: (later(claim.span.0), later(claim.span.1)), ..claim.clone() }
+    };
+    for wanted in
+        ["Harm::Phase", "Log::Isr", "Node::Session", "Producer::Acknowledged", "Replica::Lane"]
+    {
+        let mut own = claims.iter().filter(|claim| kind(&claim.statement) == wanted);
+        assert!(own.any(|claim| !evidence.holds(&moved(claim))), "{wanted}");
+    }
+}
