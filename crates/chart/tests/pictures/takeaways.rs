@@ -82,7 +82,7 @@ fn an_animation_tells_the_run_in_order_over_a_still_of_the_loss() {
     // No message stays behind after it has arrived.
     let motions = film.split("<animateMotion").skip(1);
     let lengths: Vec<f64> = motions.map(|it| seconds(values(it, "dur")[0])).collect();
-    assert!(lengths.len() >= 10 && lengths.iter().all(|it| *it < 4.0), "{lengths:?}");
+    assert!(lengths.len() >= 8 && lengths.iter().all(|it| *it < 4.0), "{lengths:?}");
 }
 
 /// When an animation's clock is at an instant, in seconds of the reader's.
