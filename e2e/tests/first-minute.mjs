@@ -100,9 +100,9 @@ for (const [query, width] of [["", 1280], ["?embed", 640], ["?embed", 400]]) {
     await open(page, `${url}${query}#p:${encodeURIComponent("topic orders replicas=[1,2,3]\nproducer web rate=1/s\nrun 5s")}&t=3500ms`);
     const { replicas, highWatermark } = await stage(page);
     assert.equal(replicas[2].logEnd, highWatermark);
-    const [line, log] = await Promise.all([".hwline", `${by("broker-2")} .seg`].map((it) => page.locator(`#app ${it}`).last().boundingBox()));
+    const [line, log] = await Promise.all([".f-mark", "rect.f-solid.f-accent"].map((it) => page.locator(`${by("stage")} ${it}`).last().boundingBox()));
     const apart = line.x + line.width / 2 - (log.x + log.width);
-    assert.ok(Math.abs(apart) <= 1, `${apart} px apart`);
+    assert.ok(apart >= 0 && apart <= 3, `${apart} px apart`);
   });
 }
 
