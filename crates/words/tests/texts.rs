@@ -1,6 +1,6 @@
 //! Checks every text against the glossary (docs/reference/glossary.md) and the rules for Chinese.
 
-use crate::tables::Source;
+use crate::tables::{SHORTER, Source};
 use std::fs;
 use std::path::Path;
 
@@ -16,7 +16,15 @@ fn texts() -> Vec<Text> {
     let languages = ["texts/en.ftl", "texts/zh-Hans.ftl", "texts/zh-Hant.ftl"].map(read);
     let tables = crate::tables::tables(&languages).expect("the crate is built");
     let named = tables.into_iter().flat_map(|(table, texts)| {
-        texts.into_iter().map(move |(name, text)| (format!("{table}-{name}"), text.templates))
+        // A label is one text with all of its wordings.
+        let whole = |(name, text): (&String, &crate::tables::Text)| {
+            let mut templates = text.templates.clone();
+            let shorter =
+                texts.get(&format!("{name}{SHORTER}")).map_or(&[][..], |it| &it.templates);
+            templates.iter_mut().zip(shorter).for_each(|(own, more)| *own += &format!(" {more}"));
+            (format!("{table}-{name}"), templates)
+        };
+        Vec::from_iter(texts.iter().filter(|(name, _)| !name.ends_with(SHORTER)).map(whole))
     });
     named.map(|(id, texts)| Text { id, in_each: texts.try_into().expect("three") }).collect()
 }

@@ -64,7 +64,11 @@ fn aliases(all: &[(BTreeSet<String>, String)], package: &str) -> Vec<(String, St
     for (items, owner) in all {
         let path = if owner == package { String::new() } else { owner.replace('-', "_") + "::" };
         let own = items.iter().filter_map(|it| it.strip_prefix("pub type ")?.split_once(" = "));
-        let own = own.filter(|(_, new)| items.contains(&format!("pub struct {new}")));
+        // A tuple struct with a public field would lose its constructor.
+        let is_struct = |name: &str| {
+            ["", "(_)"].iter().any(|it| items.contains(&format!("pub struct {name}{it}")))
+        };
+        let own = own.filter(|(_, new)| is_struct(new));
         aliases.extend(own.map(|(old, new)| (format!("{path}{old}"), format!("{path}{new}"))));
     }
     aliases

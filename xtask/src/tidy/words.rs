@@ -20,7 +20,8 @@ const BY_NAME: [&str; 8] =
 /// Parts that are enums: `wanted-broker-id` is read as `Wanted::BrokerId`.
 const AS_ENUM: [&str; 3] = ["group-", "thing-", "wanted-"];
 
-/// Each text that no code reads: `page-crash-leader` is read as `.crash_leader`.
+/// Each text that no code reads: `page-crash-leader` is read as `.crash_leader`, or as
+/// `.crash_leader_wordings`.
 pub fn problems(files: &[File]) -> Vec<Problem> {
     let code = || files.iter().filter(|file| file.extension() == "rs");
     // A method can also be passed as a function: `Texts::clause_and`.
@@ -43,7 +44,7 @@ pub fn problems(files: &[File]) -> Vec<Problem> {
             ["_title", "_summary", "_comments"].iter().find_map(|end| field.strip_suffix(end));
         let is_named = match AS_ENUM.iter().any(|part| id.starts_with(part)) {
             true => variants.contains(&letters(&field)),
-            false => read.contains(&*field),
+            false => read.contains(&*field) || read.contains(&*format!("{field}_wordings")),
         };
         !is_named && !rows.contains(&letters(row.unwrap_or(&field)))
     });
