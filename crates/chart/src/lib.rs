@@ -1,4 +1,4 @@
-//! From a run's [`History`](highwater_sim::History) to a [`Chart`], and from a picture to SVG.
+//! From a run's [`History`](highwater_sim::History) to a [`Chart`], and from there to SVG.
 //!
 //! [`Chart::with_account`] lays out plain data: rectangles, lines, glyphs and texts, each with a
 //! class that says what it means. [`svg::render`] writes them down. The page, `highwater render`,
@@ -26,6 +26,9 @@
 //! - In the picture and in the charts, `content` decides what to show, `layout` reserves the
 //!   places, and `draw` fills them. A label takes its longest wording that fits, or is left out.
 //!   Widths are Arial's, from a table.
+//! - A label that is more than a name is a claim (`claims.rs`), which a test holds against the run.
+//!   Captions and the names of faults only repeat an event or a line of the script.
+//! - Phases, their numbers and the harmful faults are those of the diagnosis in `explain`.
 //! - Both mark the first harm of the verdict, with its figure (`harm.rs`).
 //! - Each note and caption of the cluster's picture belongs to a part (`picture/parts.rs`). One
 //!   without a part is only in the whole picture. A figure's small chart follows the same parts

@@ -376,11 +376,6 @@ page-fold-brokers =
         [one] { $count } broker
        *[other] { $count } brokers
     }
-page-fold-clients =
-    { $count ->
-        [one] { $count } client
-       *[other] { $count } clients
-    }
 page-set-brokers = Brokers
 page-set-racks = Racks (zones)
 page-set-controllers = Controllers
@@ -1003,7 +998,7 @@ diff-stays = The worst harm stays ({ $harm }).
 diff-worse = The change makes it worse ({ $harm }).
 diff-other-clients = A client of the earlier run is missing or idle, so less harm proves nothing ({ $harm }).
 diff-parts = The runs first differ at { $time }.
-diff-parts-waiting = From { $time } on, writes waited in one run that the other lost.
+diff-parts-waiting = From { $time } on, the records that one run lost were waiting in the other.
 # $time, $harm
 diff-parts-harm = The first harm that differs, at { $time }: { $harm }.
 # $partition, $time
@@ -3785,9 +3780,12 @@ chart-mark-leaderless = no working leader for { $length }
 chart-mark-unfinished = not finished
 chart-mark-no-writes = no writes
 chart-mark-stopped = no writes since { $time }
+    .short = stopped at { $time }
 chart-mark-in-all = { $harm } in all
 # $harm, $count
 chart-mark-share = { $harm }, { $count } here
+# $harm, $length
+chart-mark-time-share = { $harm }, { $length } here
 chart-mark-at-risk = { $count } at risk
 chart-mark-refused = { $count } refused
 chart-mark-timed-out = { $count } timed out
@@ -3992,11 +3990,12 @@ legend-ghost = the same line in the earlier run
 legend-ghost-loss = records that the earlier run lost
 legend-parting = from here on the two runs differ
 legend-at-risk = acknowledged records that are at risk when the run ends
-legend-failed = Records that were refused or timed out, for as long as that went on.
+legend-failed = a write was refused or timed out
 legend-controllers-heading = Controller
 legend-active-controller = The active controller. It elects leaders and changes the ISR.
 legend-no-controller = No controller is active: every leader and every ISR stays as it is.
 legend-outage = a client tried to write or read, and nothing got through
+legend-phase = a phase of an outage, with the number of its step in the story
 legend-log-start = log start offset: retention has deleted the records below it
 legend-last-stable = last stable offset: every transaction below it has ended, and read_committed stops there
 legend-undecided = replicated records that wait for the end of an open transaction

@@ -11,19 +11,18 @@ pub(super) mod readers;
 pub(super) mod replicas;
 pub(crate) mod segments;
 
-use crate::claims::Labeler;
-use crate::terms::Term;
-use std::rc::Rc;
-
 use super::draw::producers;
 use super::model::{Lane, Plot, Row, Subject, Title, Value};
+use crate::claims::Labeler;
 use crate::frame::Frame;
 use crate::names::Names;
 use crate::options::PanelKind;
+use crate::terms::Term;
 use crate::topics::ordinary;
 use crate::words::listed;
 use highwater_sim::PartitionHistory;
 use highwater_words::count;
+use std::rc::Rc;
 
 /// How short of height the charts are. Each step includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

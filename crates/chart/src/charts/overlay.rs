@@ -9,7 +9,6 @@ use crate::names::Names;
 use crate::options::PanelKind;
 use crate::shapes::{Chart, Class, Item, Rect, Shape};
 use crate::terms::Term;
-
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::{History, Run};
 use highwater_words::Lang;

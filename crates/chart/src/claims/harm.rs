@@ -4,7 +4,7 @@
 use super::{Phrasing, Statement};
 use crate::harm::name;
 use crate::scale::length_label;
-use crate::words::says;
+use crate::words::{listed, says};
 use highwater_explain::diagnosis::Holdup;
 use highwater_explain::message::figures::{rough_duration, short_instant};
 use highwater_protocol::{Micros, Offset, PartitionId, Time};
@@ -130,14 +130,15 @@ impl Amount {
                 let sum = |text: &str| if is_sum { chart.mark_in_all(text) } else { text.into() };
                 match band.map(rough_duration).filter(|own| *own != length) {
                     Some(own) => {
-                        [text, length].iter().map(|it| chart.mark_share(&sum(it), &own)).collect()
+                        let each = [sum(&text), sum(&length), length];
+                        each.iter().map(|all| chart.mark_time_share(all, &own)).collect()
                     }
                     None if is_sum => vec![sum(&text), text].into(),
                     None => text.into(),
                 }
             }
             Amount::Since(time) => {
-                Wordings::from(chart.mark_stopped(&short_instant(time))).or(chart.mark_no_writes)
+                chart.mark_stopped_wordings(&short_instant(time)).or(chart.mark_no_writes)
             }
             Amount::Offset(offset) => name(kind, &count(offset), chart).into(),
             Amount::Everything => chart.mark_no_writes.into(),
@@ -147,10 +148,15 @@ impl Amount {
 
 /// Every wording names the clients, since the others' records go on.
 fn of_clients(kind: Kind, clients: &[usize], wordings: Wordings, with: &Phrasing) -> Wordings {
-    let Some((first, more)) = clients.split_first() else { return wordings };
     let names = with.names;
-    let name = if kind == Kind::Writes { names.producer(*first) } else { names.reader(*first) };
-    let who = if more.is_empty() { name.to_owned() } else { format!("{name} +{}", more.len()) };
+    let name =
+        |index| if kind == Kind::Writes { names.producer(index) } else { names.reader(index) };
+    let who = match *clients {
+        [] => return wordings,
+        [only] => name(only).to_owned(),
+        [one, other] => listed(with.chart, name(one).to_owned(), name(other).to_owned()),
+        [first, ..] => format!("{} +{}", name(first), clients.len() - 1),
+    };
     wordings.reworded(&|text| says(with.chart, &who, text))
 }
 

@@ -1,16 +1,12 @@
 //! The line above the picture: what is happening, and how fast the clock goes.
 
 use super::ClusterPicture;
-
 use super::moments::Gravity;
-
 use super::pace::{Motion, Reason, SECOND};
-
 use super::rendered::Caption;
 use super::sketch::Pen;
 use super::trips::Kind;
 use crate::cover::Severity;
-
 use crate::svg::Num;
 use crate::words::listed;
 use highwater_protocol::{Micros, Time};

@@ -23,7 +23,6 @@ pub use note::{Note, Rank};
 
 use super::rendered::{Node, Party};
 use highwater_protocol::{NodeId, Offset};
-
 use std::ops::Range;
 
 /// A client, a group, the controllers, or the brokers without a replica.

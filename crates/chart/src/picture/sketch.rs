@@ -64,9 +64,10 @@ impl<'a> Pen<'a> {
     pub fn wrap<'t>(&self, mut text: &'t str, room: f64, most: usize) -> Option<Vec<&'t str>> {
         let mut lines = Vec::new();
         while self.width(text) > room {
-            // Chinese breaks before any ideograph, and an error's name after an underscore.
+            // Chinese breaks before any ideograph, and a line's first word after an underscore.
             let breaks = text.char_indices().skip(1).filter(|(at, next)| {
-                matches!(next, ' ' | '一'..='鿿') || text[..*at].ends_with('_')
+                matches!(next, ' ' | '一'..='鿿')
+                    || text[..*at].ends_with('_') && !text[..*at].contains([' ', '：'])
             });
             let (end, _) = breaks.take_while(|own| self.width(&text[..own.0]) <= room).last()?;
             // A clause is better kept whole.

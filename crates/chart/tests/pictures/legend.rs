@@ -8,7 +8,7 @@ use highwater_chart::{
 use highwater_scenario::presets;
 
 /// What needs no explanation: the ground, axes and grids; and texts, which say what they mean.
-const PLAIN: [Class; 11] = [
+const PLAIN: [Class; 12] = [
     Class::OverviewRow,
     Class::IsrPlot,
     Class::OffsetsPlot,
@@ -21,6 +21,7 @@ const PLAIN: [Class; 11] = [
     Class::Lane,
     // Pointed at, never drawn.
     Class::DotFaint,
+    Class::FallMark,
     Class::RowName,
 ];
 

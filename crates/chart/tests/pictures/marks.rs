@@ -62,10 +62,18 @@ fn truncated_records_and_records_at_risk_are_marked() {
 fn many_outages_have_their_sum_and_name_the_client_that_had_them() {
     let cuts = [5, 15, 25, 35].map(|at| format!("at {at}s pause broker 2 for 3s\n")).concat();
     let script = format!("topic t replicas=[1,2,3]\nproducer safe rate=20/s\n{cuts}run 45s");
-    assert_eq!(marks_of(&script, SIZES[0])[1..], ["outage: 3 s"; 3]);
-    assert_eq!(marks_of(&script, SIZES[1])[0], "outage: no writes for 12 s in all");
+    let labels = |script: &str, size| {
+        let picture = Example::of("marks", script).draw(&sized(size));
+        let all = texts(&picture).map(|(.., text)| text.to_owned());
+        Vec::from_iter(all.filter(|text| text == "3 s" || text.contains("12 s")))
+    };
+    assert_eq!(
+        labels(&script, SIZES[0]),
+        ["no writes for 12 s in all", "3 s", "3 s", "3 s", "3 s"]
+    );
+    assert_eq!(marks_of(&script, SIZES[1])[0], "outage: no writes for 12 s in all, 3 s here");
     let two = format!("{script}\nproducer quick acks=1 rate=20/s");
-    assert_eq!(marks_of(&two, SIZES[0])[0], "outage: safe: no writes for 12 s in all");
+    assert_eq!(labels(&two, SIZES[0])[0], "safe: no writes for 12 s in all");
 }
 
 #[test]

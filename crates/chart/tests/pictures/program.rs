@@ -122,7 +122,7 @@ fn a_program_is_drawn_with_its_losses_and_commits() {
     );
     assert_has(
         &cluster,
-        &["27 acknowledged", "7 acknowledged, only here", ">committed offset 12<", "&lt;a¦b&gt;"],
+        &["27 acknowledged", "7 acknowledged, only here", "committed offset 12<", "&lt;a|b&gt;"],
     );
 
     pass(&mut run, 9_000);

@@ -62,20 +62,24 @@ fn a_declared_latency_is_no_fault() {
 }
 
 #[test]
-fn a_copy_travels_down_its_column() {
+fn each_copy_travels_on_its_own_path_past_every_cell() {
     let at = |millis| {
         let own = scene(SLOW, millis);
-        let (still, moving) = own.svg.split_once("<g class=\"f-trip\"").unwrap();
-        let (x, y) = values(moving, "transform")[0]["translate(".len()..]
-            .trim_end_matches(')')
-            .split_once(' ')
-            .unwrap();
-        let first = labels(still).into_iter().find(|it| it.0 == labels(moving)[0].0).unwrap().1;
-        let (x, y) = (x.parse::<f64>().unwrap(), y.parse::<f64>().unwrap());
-        assert!((x..x + 29.0).contains(&first.x), "{x} {first:?}");
-        y
+        let cells = boxes(own.svg.split_once("<g class=\"f-trip\"").unwrap().0, "f-solid f-");
+        let tip = cells.iter().filter(|it| it.height == 29.0).map(Rect::right).fold(0.0, f64::max);
+        let places = own.svg.split("<g class=\"f-trip\"").skip(1).filter_map(|token| {
+            let place = values(token, "transform")[0].strip_prefix("translate(")?;
+            let (x, y) = place.trim_end_matches(')').split_once(' ')?;
+            Some((x.parse::<f64>().ok()?, y.parse::<f64>().ok()?))
+        });
+        let places = Vec::from_iter(places);
+        assert!(places.iter().all(|it| it.0 > tip), "{tip} {places:?}");
+        places
     };
-    assert!(at(4_600) < at(4_900));
+    let (early, late) = (at(4_550), at(4_650));
+    assert_eq!(early.len(), 2);
+    assert!(early[0].0 + 29.0 < early[1].0, "the farther row's path lies farther out");
+    assert!(early[0].1 < late[0].1 && early[1].1 < late[1].1);
 }
 
 #[test]
@@ -123,7 +127,7 @@ fn consumers_are_pointers_with_brackets() {
     assert_says(&scene(fast("consumer-crosses-truncation"), 20_000), &["5 lost", "5 never read"]);
     assert_says(
         &scene(fast("read-from-follower"), 12_000),
-        &["near reads this replica", "plain: cut off from broker 1"],
+        &["near reads this", "plain: cut off from broker 1"],
     );
     let behind = scene(fast("consumer-falls-behind"), 60_000);
     assert_eq!(behind.svg.matches(">lag ").count(), 1, "the lag has one figure");

@@ -220,6 +220,19 @@ fn the_article_shows_no_word_before_it_explains_it() {
 
 /// `UPDATE_EXPECT=1` draws them anew.
 #[test]
+fn each_term_leads_to_a_section_of_the_article() {
+    for (file, (lang, _)) in
+        ["README.md", "README.zh-CN.md", "README.zh-TW.md"].iter().zip(Lang::ALL)
+    {
+        let text = fs::read_to_string(root().join("docs/learn").join(file)).expect("it is text");
+        let anchors = crate::documents::anchors(&text);
+        for (_, anchor) in highwater_chart::Term::ALL.map(|term| term.meaning(lang)) {
+            assert!(anchors.iter().any(|it| it == anchor), "{file} has no #{anchor}");
+        }
+    }
+}
+
+#[test]
 fn the_pictures_of_the_article_are_as_drawn() {
     let check = if std::env::var_os("UPDATE_EXPECT").is_some() { "" } else { "--check" };
     let done = highwater(&format!("docs docs/learn --width 324 {check}"), "");

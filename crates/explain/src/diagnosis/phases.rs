@@ -18,7 +18,7 @@ pub struct OutagePhase {
     pub kind: Kind,
     pub outage: Outage,
     pub when: Interval,
-    /// That of the story's step. Only the large parts of the first harm have one, if it has several.
+    /// That of the story's step. Only the first harm's large parts have one, if it has several.
     pub number: Option<usize>,
     /// `None` if there is no short name for it.
     pub holdup: Option<Holdup>,

@@ -83,7 +83,7 @@ fn fault(frame: &Frame, actions: Vec<(Time, u32)>) -> Fault {
     Fault {
         is_cause: !causes.is_empty(),
         actions,
-        is_harmful: is_fault(gravest[0]),
+        is_harmful: is_fault(gravest[0]) || causes.contains(&gravest[0]),
         texts,
         verb,
         target: targets(names, &gravest),

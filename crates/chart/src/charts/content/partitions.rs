@@ -9,7 +9,6 @@ use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::shapes::Class;
 use crate::topics::ordinary;
-
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::{Interval, merged, total};
 use highwater_words::{ChartTexts, Wordings, count as thousands};

@@ -95,7 +95,6 @@ fn members(frame: &Frame, group: usize, own: &GroupPartition) -> Vec<Band> {
             [.., (_, Some(last)), (at, None)] if keeps(last, (at, time)) => Some(Some(last)),
             ref past => past.last().map(|it| it.1),
         };
-
         let verb = verbs.iter().rfind(|it| it.0 <= time && Some(it.1) == owner.flatten());
         let (class, value) = match (owner.flatten(), verb.map(|it| it.2), covers(rebalances, time))
         {

@@ -3,7 +3,6 @@
 use crate::claims::OfReplica;
 use crate::frame::Frame;
 use crate::shapes::Class;
-
 use highwater_protocol::{Event, LeaderEpoch, NodeId, PartitionId, Time};
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};
 

@@ -10,9 +10,8 @@ use crate::shapes::{Anchor, Class, Rect, Shape};
 use crate::terms::Term;
 use crate::words::says;
 use highwater_sim::ledger::Interval;
-use std::cmp::Reverse;
-
 use highwater_words::count;
+use std::cmp::Reverse;
 
 pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
     let row = Rect { y: rect.bottom() - LANE_TIGHT, height: LANE_TIGHT - 1.0, ..rect };

@@ -150,7 +150,7 @@ impl Labels {
         Some(note)
     }
 
-    /// Names a follower's line near its end, within its span. Returns whether there is room for both.
+    /// Names a follower's line near its end, within its span. Returns whether there is room.
     pub fn of_stray(&mut self, frame: &mut Frame, names: &[String], line: &Points) -> bool {
         let x = line[line.len() - 1].0 - 2.0 * PAD;
         let Some((_, y)) = line.iter().rfind(|point| point.0 <= x).copied() else { return false };

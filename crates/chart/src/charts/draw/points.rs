@@ -3,7 +3,6 @@
 
 use super::labels::Labels;
 use super::plot::grid;
-
 use crate::frame::Frame;
 use crate::scale::ValueScale;
 use crate::shapes::{Class, Glyph, Rect, Shape};

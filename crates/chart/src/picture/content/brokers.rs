@@ -246,7 +246,7 @@ impl Instant<'_> {
         let fall = self.facts.falls.iter().rfind(|fall| fall.time <= since)?;
         let is_low = self.now.high_watermark == Some(fall.to) && fall.leader == leader;
         (is_low && fall.cause == FallCause::EarlierMark).then(|| {
-            let note = self.note(Rank::Cause, Tone::Ink, OfLog::Fell(*fall));
+            let note = self.note(Rank::Cause, Tone::Accent, OfLog::Fell(*fall));
             note.reworded(&|text| self.names().words.says(self.names().words.high_watermark, text))
         })
     }

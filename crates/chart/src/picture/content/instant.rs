@@ -6,7 +6,6 @@ use crate::look::Tone;
 use crate::names::Names;
 use crate::picture::facts::Facts;
 use crate::picture::facts::cast::{Cast, Role};
-
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
 use crate::picture::{ClusterPicture, Motion, names};

@@ -1,10 +1,9 @@
 //! One partition at one instant: a row for each replica, its lines, and who writes to it.
 
 use super::{Bracket, Instant, Log, Note, Rank, Row, Source, State, Write};
+use crate::claims::{OfLog, OfReplica, Peer};
 use crate::look::Tone;
 use crate::picture::Motion;
-
-use crate::claims::{OfLog, OfReplica, Peer};
 use crate::picture::facts::cast::Refusal;
 use crate::picture::pace::SECOND;
 use crate::picture::parts::Part;

@@ -11,7 +11,6 @@ use highwater_protocol::{Offset, Time};
 use highwater_sim::Series;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Offsets, Repeat};
-
 use std::ops::Range;
 
 fn ranges(offsets: &Offsets, end: Offset) -> impl Iterator<Item = Range<Offset>> {

@@ -7,7 +7,6 @@ use crate::look::Tone;
 use crate::picture::facts::cast::Writer;
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
-
 use highwater_protocol::{Acks, Micros};
 use highwater_sim::Series;
 use highwater_sim::waits::Waiter;

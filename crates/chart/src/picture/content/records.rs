@@ -94,8 +94,10 @@ impl Instant<'_> {
     fn mark_alone(&self, row: &mut Row, trips: &[Trip]) {
         let all = self.alone_in(row);
         let Some(offsets) = bounds(&all) else { return };
-        let is_copy =
-            |it: &&Trip| (it.kind, it.from) == (trips::Kind::Copy, Party::Broker(row.broker));
+        let is_copy = |it: &&Trip| {
+            (it.kind, it.from) == (trips::Kind::Copy, Party::Broker(row.broker))
+                && matches!(it.to, Party::Broker(follower) if self.serves(follower))
+        };
         let carried = trips.iter().filter(is_copy).map(|it| it.offsets.end).max().unwrap_or(0);
         let alone = joined(all.iter().map(|own| own.start.max(carried)..own.end).collect());
         let value =
@@ -148,7 +150,7 @@ impl Instant<'_> {
             true => self.end_of(id),
             false => kept(id),
         };
-        let copied = others.map(|other| shared(other.broker)).max();
+        let copied = others.clone().map(|other| shared(other.broker)).max();
         let (log, history) =
             (self.probe.log(row.broker, self.facts.partition), self.history().replica(row.broker));
         let (Some(copied), Some(log), Some(history)) = (copied, log, history) else {
@@ -160,7 +162,12 @@ impl Instant<'_> {
         let committed = history.high_watermark.at(self.now.time).unwrap_or(0);
         let batches =
             log.since(copied.max(log.start())).take_while(|batch| batch.base_offset < end);
+        // Logs that have diverged can agree again later.
+        let is_in = |id, offset| {
+            offset < self.end_of(id) && record(id, offset) == record(row.broker, offset)
+        };
         let all = batches
+            .filter(|batch| !others.clone().any(|other| is_in(other.broker, batch.base_offset)))
             .flat_map(|batch| self.facts.copies.acknowledged(batch, committed, self.now.time));
         joined(all.map(|own| own.start..own.end.min(end)).collect())
     }

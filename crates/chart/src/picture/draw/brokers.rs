@@ -1,7 +1,5 @@
 //! What stands around the logs: the ISR's band, racks, and the brokers' names and buttons.
 
-use crate::terms::Term;
-
 use super::{Canvas, around};
 use crate::look::{CHIP, CONTROL, LARGE, SMALL, Tone};
 use crate::picture::content::{Instant, Log, Note};
@@ -10,6 +8,7 @@ use crate::picture::rendered::Node;
 use crate::picture::sketch::{Layer, Pen, class, path};
 use crate::shapes::{Anchor, Rect};
 use crate::svg::Num;
+use crate::terms::Term;
 use highwater_protocol::NodeId;
 use highwater_sim::Process;
 

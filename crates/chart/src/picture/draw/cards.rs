@@ -9,7 +9,6 @@ use crate::picture::rendered::Node;
 use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::shapes::Rect;
 use highwater_protocol::order;
-
 use highwater_words::count;
 
 /// The room for the sign of a menu, or of a process that has stopped.

@@ -8,7 +8,6 @@ use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::shapes::Rect;
 use crate::svg::Num;
 use highwater_protocol::Offset;
-
 use std::ops::Range;
 
 /// Between two cells.

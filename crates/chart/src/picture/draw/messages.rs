@@ -5,10 +5,8 @@ use super::pane::Placed;
 use super::sessions::heart;
 use super::{Canvas, around, middle};
 use crate::look::{CELL, CHIP, SMALL, Tone};
-
 use crate::picture::content::{Instant, Row, Write};
 use crate::picture::nodes::node_of;
-
 use crate::picture::rendered::{Node, Party};
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
 use crate::picture::trips::{Kind, Trip};
@@ -145,7 +143,6 @@ impl Canvas<'_> {
 
     fn token(&self, placed: &Placed, trip: &Trip) -> Option<([Point; 2], String)> {
         let x = placed.folds.x(trip.offsets.start);
-
         // Without a card, a producer's records come from above, into the next empty place.
         let way_in = |client, id| {
             let (row, y) = placed.row(id)?;
@@ -164,7 +161,6 @@ impl Canvas<'_> {
                 };
                 ([from, to], badge(tone, (0.0, 0.0), sign))
             }
-
             (Kind::Read, Party::Broker(id), Party::Consumer(member)) => {
                 let mut readers = placed.log.readers.iter().zip(&placed.pane.readers);
                 let (_, lines) = readers.find(|own| own.0.members.contains(&member))?;

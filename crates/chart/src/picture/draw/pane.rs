@@ -14,7 +14,6 @@ use crate::picture::rendered::{Node, Target};
 use crate::picture::sketch::{Layer, rounded};
 use crate::picture::trips::Trip;
 use crate::shapes::Rect;
-
 use highwater_words::count;
 
 /// From a cell or a line to the note beside it.
@@ -62,7 +61,7 @@ impl Canvas<'_> {
     /// The `heading` of one of two runs takes the place of the partition's name.
     pub fn pane(&mut self, instant: &Instant, pane: &Pane, heading: Option<&str>, trips: &[Trip]) {
         let log = &instant.log(trips, pane.brokers.is_empty());
-        let folds = Folds::new(log, (pane.left, pane.right), self.tip_cells);
+        let folds = Folds::new(log, pane, self.tip_cells);
         let paths = paths::all(pane, log, &folds, trips);
         let placed = &Placed { instant, pane, log, folds, paths };
         self.point = None;

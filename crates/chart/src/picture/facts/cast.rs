@@ -1,16 +1,15 @@
 //! Who is in the picture of a partition, and what the ledger has about each client. Of a large
 //! cluster, only the nodes that matter for the partition have a place.
 
-use crate::claims::Client;
-use highwater_sim::waits::Waiter;
-
 use super::is_touched;
+use crate::claims::Client;
 use crate::topics::ordinary;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{ErrorCode, Event, NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::ledger::{
     Answer, DELAY, Fate, Interval, ProgramLedger, RecordRun, Repeat, Skip, total,
 };
+use highwater_sim::waits::Waiter;
 use highwater_sim::{Ledger, PartitionHistory, Run, TraceEvent};
 use std::cmp::Reverse;
 

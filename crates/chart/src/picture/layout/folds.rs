@@ -1,5 +1,6 @@
 //! The columns of a partition's logs. Each is one offset or a stack of them, alike in every row.
 
+use super::Pane;
 use crate::look::text::text_width;
 use crate::look::{COLUMN, LARGE, SMALL};
 use crate::picture::content::{Log, State};
@@ -66,10 +67,15 @@ fn landmarks(log: &Log) -> Vec<Offset> {
     all
 }
 
+/// Whether each record has a cell of its own.
+fn is_unfolded(log: &Log, room: f64) -> bool {
+    !log.is_fast && landmarks(log).iter().all(|offset| *offset <= (room / COLUMN) as Offset)
+}
+
 fn breaks(log: &Log, room: f64, tip_cells: Option<Offset>) -> Vec<Offset> {
     let (landmarks, most) = (landmarks(log), (room / COLUMN) as usize);
     let end = landmarks.iter().copied().max().unwrap_or(0);
-    if end <= most as Offset && !log.is_fast {
+    if is_unfolded(log, room) {
         return (0..=end).collect();
     }
     let mut all = order::distinct([0, end]);
@@ -115,8 +121,12 @@ fn breaks(log: &Log, room: f64, tip_cells: Option<Offset>) -> Vec<Offset> {
 
 impl Folds {
     /// Without `tip_cells`, the tip gets as many cells as can be read.
-    pub fn new(log: &Log, (left, right): (f64, f64), tip_cells: Option<Offset>) -> Folds {
-        let room = right - left;
+    pub fn new(log: &Log, pane: &Pane, tip_cells: Option<Offset>) -> Folds {
+        let (left, room) = (pane.left, pane.right - pane.left);
+        // A follower in trouble needs that room for its notes.
+        let is_calm = log.rows.iter().all(|row| row.behind.is_none());
+        let room =
+            room + if is_calm && is_unfolded(log, room + pane.spare) { pane.spare } else { 0.0 };
         let breaks = breaks(log, room, tip_cells);
         let size = if total(&breaks, LARGE) <= room { LARGE } else { SMALL };
         let mut widths: Vec<f64> =

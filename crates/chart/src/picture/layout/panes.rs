@@ -66,6 +66,8 @@ pub struct Pane {
     pub left: f64,
     pub right: f64,
     pub end: f64,
+    /// How far beyond `right` a log may reach, if none of its cells is folded then.
+    pub spare: f64,
     pub has_notes_below: bool,
     /// From one follower's path to the next; 0 if there are none.
     pub path_pitch: f64,
@@ -114,6 +116,7 @@ impl Pane {
             false if !self.brokers.is_empty() => room * 0.36 + paths / 2.0,
             _ => paths.max(1.5 * COLUMN),
         };
+        self.spare = if beside == notes { paths / 2.0 } else { 0.0 };
         (self.left, self.right, self.end) = (left, (end - beside).floor(), end);
     }
 
@@ -124,7 +127,7 @@ impl Pane {
         self.sessions = Some(Rect::from_edges(x, top, x + width, self.band.bottom()));
         self.band.width -= width + 4.0;
         (self.right, self.end) = ((x - way).max(self.left + COLUMN), x - 6.0);
-        (self.has_notes_below, self.path_pitch) = (true, 0.0);
+        (self.has_notes_below, self.path_pitch, self.spare) = (true, 0.0, 0.0);
     }
 
     /// Gives out the baselines below the rows.

@@ -19,20 +19,26 @@ pub fn of_producer(case: Case, index: usize, value: &OfProducer) -> bool {
         Idempotent(is_on) => spec.config.enable_idempotence == is_on,
         WritesTo(id) => case.of(id).own.topic.0 == spec.topic,
         OutputOf(member) => spec.config.input == Some(member),
-        Keys { partition, here, all } => case.probe(|probe| probe.keys_in(node, partition)) == Some(here) && here < all,
+        Keys { partition, here, all } => {
+            case.probe(|probe| probe.keys_in(node, partition)) == Some(here) && here < all
+        }
         Acknowledged(records) => case.value(&own.acknowledged) == records,
         Waiting(records, wait) => {
             let then = case.at(Time(case.time.0 - wait.0));
-            case.value(&own.produced) - answered(case) == records && then.value(&own.produced) > answered(case)
+            case.value(&own.produced) - answered(case) == records
+                && then.value(&own.produced) > answered(case)
         }
         Failed(records) => case.value(&own.refused) == records,
         Refused(wanted) => case.run.trace().facts.iter().any(|(_, fact)| {
-            let is_its = matches!(fact.event, TraceEvent::Node(Event::ProduceRefused { producer, error, .. })
-                if (producer, error) == (node, wanted));
-            is_its && (fact.time..=fact.time + DELAY * 2).contains(&case.time)
+            let TraceEvent::Node(Event::ProduceRefused { producer, error, .. }) = fact.event else {
+                return false;
+            };
+            (producer, error) == (node, wanted)
+                && (fact.time..=fact.time + DELAY * 2).contains(&case.time)
         }),
         LastError(error) => runs.iter().any(|it| {
-            it.answer == error.map_or(Answer::TimedOut, Answer::Refused) && it.answered.unwrap().0 <= case.time
+            it.answer == error.map_or(Answer::TimedOut, Answer::Refused)
+                && it.answered.unwrap().0 <= case.time
         }),
         Lost(records) => (1..=lost_by(case, None, Some(index)).1).contains(&records),
         WrittenAfter(late, before) => {
@@ -42,11 +48,17 @@ pub fn of_producer(case: Case, index: usize, value: &OfProducer) -> bool {
             };
             late < before && offset(late) > offset(before)
         }
-        Took(took) => took <= case.time.since(Time::ZERO) && case.value(&own.produced) == answered(case),
+        Took(took) => {
+            let all = case.value(&own.acknowledged);
+            let reached = |series: &Series| series.reached(all, Time::ZERO).unwrap();
+            case.value(&own.produced) == all
+                && reached(&own.acknowledged).since(reached(&own.produced)) == took
+        }
         Transaction(state) => of_transaction(case, index, state),
         Answered { is_acknowledged: true, records } => gained(&own.acknowledged) == records,
         Answered { records, .. } => gained(&own.refused) == records,
-        NoResponse => case.always(|it| answered(it) == answered(case) && it.value(&own.produced) > answered(it)),
+        NoResponse => case
+            .always(|it| answered(it) == answered(case) && it.value(&own.produced) > answered(it)),
     }
 }
 

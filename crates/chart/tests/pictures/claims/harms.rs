@@ -111,9 +111,12 @@ pub fn of_harm(case: Case, value: &OfHarm) -> bool {
                 Amount::Since(time) => {
                     matches!(figure, Figure::StoppedSince { since, .. } if since == time)
                 }
-                Amount::Offset(offset) => {
-                    matches!(figure, Figure::Offsets { high: own, .. } | Figure::Loop { offset: own, .. } if own == offset)
-                }
+                Amount::Offset(own) => match figure {
+                    Figure::Offsets { high: offset, .. } | Figure::Loop { offset, .. } => {
+                        own == offset
+                    }
+                    _ => false,
+                },
                 Amount::Everything => figure == Figure::NoWrites,
             };
             let is_on_band = kind.is_time() && length > Micros::ZERO;
@@ -122,7 +125,9 @@ pub fn of_harm(case: Case, value: &OfHarm) -> bool {
                 && length == Micros::ZERO
                 && tense == Tense::Plain
                 && within.is_some();
-            let now = times.iter().find(|it| is_now && it.0 < case.time && case.time <= it.1);
+            let now = parts()
+                .map(|it| &it.when)
+                .find(|it| is_now && it.0 < case.time && case.time <= it.1);
             let near = |it: &Interval| {
                 (
                     it.0.max(Time(case.time.0.saturating_sub(2 * DELAY.0))),

@@ -219,13 +219,14 @@ fn a_producers_card_names_its_error() {
     let script = "topic orders replicas=[1,2,3] min.insync.replicas=2\n\
                   producer web acks=all rate=2/s\nat 5s stop brokers 2..3\nrun 20s";
     let svg = picture(script, 10_000, (902, 260));
-    assert!(svg.contains("NOT_ENOUGH_<") && svg.contains("REPLICAS<"), "{svg}");
+    assert!(svg.contains(">NOT_ENOUGH_<") && svg.contains(">REPLICAS<"), "{svg}");
     assert!(picture(script, 10_000, (368, 260)).contains("NOT_ENOUGH_REPLICAS<"));
 }
 
 #[test]
 fn a_high_watermark_that_falls_says_why() {
     let script = "topic orders replicas=[1,2] unclean.leader.election.enable=true\n\
-                  producer web acks=all rate=5/s\nat 3s crash broker 2 for 25s\nat 25s crash broker 1\nrun 60s";
+                  producer web acks=all rate=5/s\nat 3s crash broker 2 for 25s\n\
+                  at 25s crash broker 1\nrun 60s";
     assert_charted(script, LAPTOP, &["unclean election"], &[]);
 }

@@ -56,6 +56,17 @@ fn a_cut_to_a_broker_without_a_replica_plays_no_part() {
 }
 
 #[test]
+fn a_setting_that_ends_an_outage_plays_a_part_and_has_its_step() {
+    let script = "topic t replicas=[1,2,3] min.insync.replicas=2
+        producer p rate=2/s
+        at 5s stop brokers 2..3
+        at 20s set topic t min.insync.replicas=1
+        run 40s";
+    ask("why", script).says(&["The administrator ran `set topic t"]);
+    ask("why --all", script).lacks("no smaller without");
+}
+
+#[test]
 fn each_client_has_its_own_causes() {
     let script = on_three(
         "producer p rate=5/s

@@ -10,7 +10,7 @@ use highwater_words::count;
 
 use super::StoryWriter;
 use super::steps::{Candidate, NEAR, Origin, Priority};
-use crate::diagnosis::{RootCause, Transition, TransitionKind};
+use crate::diagnosis::{End, RootCause, Transition, TransitionKind};
 use crate::message::figures::list;
 use crate::why::{
     Because, Fault, FaultKind, InGroup, InTransaction, Reason, Stage, StageKind, What, both,
@@ -351,6 +351,11 @@ impl StoryWriter<'_> {
         let t = self.texts();
         let schedule = self.run().schedule();
         let first_kind = self.diagnosis.first_kind();
+        let waits = self.diagnosis.causes(first_kind).iter().filter_map(|it| it.wait.as_ref());
+        let ends = Vec::from_iter(waits.filter_map(|wait| match wait.end {
+            Some(End::Command(action)) => Some(action),
+            _ => None,
+        }));
         let mut all = Vec::new();
         for event in &self.diagnosis.script {
             let is_blamed =
@@ -361,8 +366,11 @@ impl StoryWriter<'_> {
             let priorities = faults.iter().filter(|it| is_its(it)).map(|(_, priority)| *priority);
             let of_further = (event.is_command && !event.blamed_for.is_empty())
                 .then_some(Priority::OfFurtherHarm);
-            let priorities =
-                priorities.chain(of_further).chain(is_cause.then_some(Priority::Cause));
+            let ends_wait = ends.iter().any(|action| event.actions.contains(action));
+            let priorities = priorities
+                .chain(of_further)
+                .chain(is_cause.then_some(Priority::Cause))
+                .chain(ends_wait.then_some(Priority::Recovery));
             let Some(priority) = priorities.min() else {
                 continue;
             };

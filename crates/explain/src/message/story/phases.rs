@@ -41,7 +41,6 @@ impl StoryWriter<'_> {
     fn share_of_harm(&self, share: &Share) -> Option<Candidate> {
         let causes = &share.causes;
         let amount: u64 = causes.iter().map(|cause| cause.amount).sum();
-
         let when = causes.iter().filter_map(|it| Some(it.wait.as_ref()?.when)).reduce(both)?;
         let priority = match share.is_large {
             true => Priority::Share,
