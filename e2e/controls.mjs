@@ -64,6 +64,11 @@ export const ui = {
   revert: by("revert"),
   everyStep: by("every-step"),
   related: by("related"),
+  /** A word of the verdict that has a meaning, and a setting there with its values. */
+  term: (word) => `${by("reason")} .term button:text-is("${word}")`,
+  termInCharts: `${by("charts")} .term`,
+  termLink: `${by("meaning")} a`,
+  settingInReason: (key) => `${by("reason")} [data-setting]:text-is("${key}")`,
   more: by("more"),
   ...behind(by("more"), {
     explainWorst: entry("tab-why"),
@@ -161,6 +166,7 @@ export const ui = {
   next: by("next"),
   partition: by("partition"),
   zoomWhole: by("zoom-whole"),
+  zoomFailures: by("zoom-failures"),
   addFault: by("add-fault"),
   ...behind(by("add-fault"), {
     keepGoing: by("keep-going"),
@@ -204,7 +210,7 @@ export const ui = {
   ...behind(by("tab-more"), { otherView: (name) => `.view-head ${entry(`tab-${name}`)}` }),
   closeTab: by("close-tab"),
   storyToggle: `${by("why-story")} summary`,
-  whyStep: `${by("why-steps")} li button`,
+  whyStep: `${by("why-steps")} li`,
   decidedToggle: by("decided-toggle"),
   decidedMoment: `${by("decided")} li button`,
   certainMoment: `${by("decided")} li [data-percent='100']`,
@@ -277,7 +283,7 @@ export const find = {
   link: (page, name) => page.getByRole("link", { name }),
   answer: (question, name) => question.getByRole("button", { name, exact: true }),
   firstAnswer: (page) => page.locator(by("bet")).getByRole("button").first(),
-  storyStep: (story, name) => button(name)(story),
+  storyStep: (story, hasText) => story.locator("li", { hasText }).locator("> button"),
   whyNext: button("What happened next"),
   whyPrevious: button("What happened before"),
   cutPowerOf: (page, rack) => button(`Cut the power of ${rack}`)(page),

@@ -26,7 +26,7 @@ test("the editor marks each fault, and the steps to a loss lead to their instant
   ]);
   await find.storyStep(page.locator(by("story")), "were paused").click();
   await page.waitForSelector(`${by("time")}[data-time-us="10000000"]`);
-  const told = await page.locator(`${by("story")} li span`).allTextContents();
+  const told = await page.locator(`${by("story")} li > span`).allTextContents();
   await use(page, ui.everyStep).click();
   await page.waitForSelector(by("why-steps"));
   const listed = await page.locator(`${ui.whyStep} > span`).allTextContents();
@@ -39,10 +39,9 @@ test("the editor marks each fault, and the steps to a loss lead to their instant
 test("an outage's story stands beside the picture, and follows the clock", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n"));
-  const steps = page.locator(`${by("story")} li`);
   await page.locator(by("reason"), { hasText: "request.timeout.ms (30 s)" }).waitFor();
   for (const [hasText, drawn] of [["the session of broker 1", /session/], ["a dead connection", /waits/]]) {
-    await find.buttonOf(steps.filter({ hasText })).click();
+    await find.storyStep(page.locator(by("story")), hasText).click();
     await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
     await page.locator(`${by("flow")} text`, { hasText: drawn }).first().waitFor();
   }

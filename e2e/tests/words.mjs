@@ -106,7 +106,7 @@ async function tourOfExamples(page, look) {
   await look("events", by("why"));
   await seek(page, 12_000);
   await tab(page, "logs");
-  await look("lost records", `${by("broker-1")} .seg.lost`, /acknowledged, but lost/, "title");
+  await look("lost records", `${by("stage")} .cells`, /\d lost/);
   await reach(page, ui.details);
   await look("More", ui.details);
   await page.keyboard.press("Escape");

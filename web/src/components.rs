@@ -21,7 +21,6 @@ pub mod groups;
 pub mod header;
 mod held;
 pub mod icon;
-
 pub mod legend;
 pub mod lesson;
 mod linked;

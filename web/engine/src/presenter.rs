@@ -181,6 +181,8 @@ impl State {
         let cluster = (run.clone(), view.clone());
         let shape = (now.is_whole, now.has_controls, ghost);
         let with_causes = (run.clone(), done.has_causes());
+        // These texts offer the settings that the script has.
+        let told = (with_causes.clone(), now.editable.map(|_| self.script.clone()));
         let (compared, stage) = (&self.comparison, &self.comparison.stage);
         match query {
             Query::Advice => {
@@ -235,7 +237,7 @@ impl State {
                 let current =
                     done.answer(lang).into_iter().flat_map(|story| stories::current(story, time));
                 let offers = (self.next_step(), self.is_opening().then(|| self.suggestions()));
-                memo.view((with_causes, Vec::from_iter(current), offers), || self.narration(&now))
+                memo.view((told, Vec::from_iter(current), offers), || self.narration(&now))
             }
             Query::Present => {
                 let past = self.listing.count_until(done.facts(), time);
@@ -262,9 +264,9 @@ impl State {
             }
             Query::Verdict => {
                 let offered = self.offered(done);
-                memo.view((with_causes, offered.clone()), || now.verdict(offered))
+                memo.view((told, offered.clone()), || now.verdict(offered))
             }
-            Query::Why => memo.view((with_causes, time, self.asked()), || now.why(self.asked())),
+            Query::Why => memo.view((told, time, self.asked()), || now.why(self.asked())),
             Query::ZooKeeper => memo.view(cluster, || now.zookeeper()),
             _ => memo.view((), || View::Nothing),
         }

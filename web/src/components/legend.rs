@@ -47,7 +47,6 @@ fn charts(sections: &[(AttrValue, Vec<Sample>)], x: &'static Texts) -> Html {
     sections.iter().map(|(title, rows)| section(title, rows.iter().map(row))).collect()
 }
 
-/// The bars of the brokers' logs, and the signs beside them.
 /// The signs before the brokers' names.
 fn logs(legend: &Legend) -> impl Iterator<Item = Row> {
     let row = |(sign, words): &(AttrValue, String)| {

@@ -3,6 +3,7 @@
 use super::term::Explained;
 use crate::msg::{Msg, Overlay, Term};
 use crate::store::Ui;
+use crate::text::find_word;
 use std::ops::Range;
 use yew::prelude::*;
 
@@ -36,9 +37,19 @@ impl<'a> Linker<'a> {
                 continue;
             }
             while let Some((range, link)) = self.first_link(rest) {
-                parts.push(html! { rest[..range.start].to_owned() });
-                parts.push(self.draw(link, &rest[range.clone()]));
-                rest = &rest[range.end..];
+                // A line can break at a button, so that takes its punctuation along.
+                let start = rest[..range.start].trim_end_matches(['(', '（']).len();
+                let after = rest[range.end..].trim_start_matches(|c| ").,:;），。：；".contains(c));
+                let end = rest.len() - after.len();
+                parts.push(html! { rest[..start].to_owned() });
+                parts.push(html! {
+                    <span class="unbroken">
+                        { rest[start..range.start].to_owned() }
+                        { self.draw(link, &rest[range.clone()]) }
+                        { rest[range.end..end].to_owned() }
+                    </span>
+                });
+                rest = after;
             }
             parts.push(html! { rest.to_owned() });
         }
@@ -46,10 +57,13 @@ impl<'a> Linker<'a> {
     }
 
     fn first_link(&self, text: &str) -> Option<(Range<usize>, Link<'a>)> {
-        let settings =
-            self.settings.iter().filter_map(|key| Some((find(text, key)?, Link::Setting(key))));
+        let settings = self
+            .settings
+            .iter()
+            .filter_map(|key| Some((find_word(text, key)?, Link::Setting(key))));
         let terms = self.terms.iter().filter_map(|term| {
-            let range = term.spellings(self.ui.lang).iter().find_map(|word| find(text, word))?;
+            let range =
+                term.spellings(self.ui.lang).iter().find_map(|word| find_word(text, word))?;
             Some((range, Link::Term(*term)))
         });
         settings.chain(terms).min_by_key(|(range, _)| range.start)
@@ -70,40 +84,12 @@ impl<'a> Linker<'a> {
                     open.clone()
                 });
                 html! {
-                    <button class="word setting" {onclick} aria-haspopup="dialog" data-setting={place}>
+                    <button class="word setting" {onclick} aria-haspopup="dialog"
+                        data-setting={place}>
                         { word.to_owned() }
                     </button>
                 }
             }
         }
-    }
-}
-
-/// Where a word first stands by itself, perhaps in the plural, and not as a part of a name.
-fn find(text: &str, word: &str) -> Option<Range<usize>> {
-    let joins = |c: char| c.is_ascii_alphanumeric() || "_-/".contains(c);
-    text.match_indices(word).find_map(|(start, _)| {
-        let end = start
-            + word.len()
-            + usize::from(word.is_ascii() && text[start + word.len()..].starts_with('s'));
-        let (before, after) = (&text[..start], &text[end..]);
-        let is_part = before.ends_with(joins)
-            || before.ends_with('.')
-            || after.strip_prefix('.').unwrap_or(after).starts_with(joins);
-        (!is_part || !word.is_ascii()).then_some(start..end)
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::find;
-
-    #[test]
-    fn a_word_is_found_alone_and_not_in_a_name() {
-        assert_eq!(find("its session (broker.session.timeout.ms)", "session"), Some(4..11));
-        assert_eq!(find("broker.session.timeout.ms, leaderless", "session"), None);
-        assert_eq!(find("leaderless", "leader"), None);
-        assert_eq!(find("Two replicas. Then", "replica"), Some(4..12));
-        assert_eq!(find("3 个副本", "副本"), Some(5..11));
     }
 }

@@ -29,6 +29,7 @@ pub fn Stage() -> Html {
 
 fn panel(ui: &Ui, stage: &view::Stage, x: &'static Texts) -> Html {
     let headings = [x.replica_state, x.log_end, x.own_high_watermark, x.leader_epochs];
+    let headings = headings.map(|it| html! { <th scope="col">{ it }</th> });
     html! {
         <section class={classes!("stage", ui.stale.then_some("stale"))} aria-label={x.tab_logs}
             data-testid="stage" data-time-us={stage.time.0.to_string()}
@@ -43,7 +44,7 @@ fn panel(ui: &Ui, stage: &view::Stage, x: &'static Texts) -> Html {
             </div>
             <table>
                 <thead>
-                    <tr><td></td>{ for headings.map(|it| html! { <th scope="col">{ it }</th> }) }</tr>
+                    <tr><td></td>{ for headings }</tr>
                 </thead>
                 <tbody>{ for stage.lanes.iter().map(|lane| row(ui, lane, x)) }</tbody>
             </table>

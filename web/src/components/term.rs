@@ -1,4 +1,4 @@
-//! One of Kafka's words. Pointing at it or tapping it gives its sentence and a link into the article.
+//! One of Kafka's words. Pointing or tapping gives its sentence and a link into the article.
 
 use crate::browser::{dom, single};
 use crate::msg::Term;

@@ -99,7 +99,6 @@ fn setup(script: &Script, example: &Preset, lang: Lang) -> Fold {
         }
     }
     let schedule = script.plan().map(|plan| &plan.schedule);
-
     let words = [
         (!compares).then(|| format!("Kafka {}", eras::release(script.lines_read()))),
         schedule.map(|it| x.fold_brokers(&it.brokers.len().to_string())),

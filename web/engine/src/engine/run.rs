@@ -13,17 +13,15 @@ use highwater_explain::counterfactual::Figures;
 use highwater_explain::headline::{Late, Totals};
 use highwater_explain::message::{self, Sentences};
 use highwater_explain::{Assessment, Rolling};
-use highwater_protocol::{FactId, PartitionId, Time};
+use highwater_protocol::{FactId, Micros, PartitionId, Time};
 use highwater_report::metrics::{Timeline, moved};
 use highwater_report::{ExpectReport, GuaranteeReport, expect};
 use highwater_scenario::Plan;
 use highwater_scenario::wall::WallClock;
-
 use highwater_sim::pause::{Task, pause};
 use highwater_sim::run::checkpoints::Checkpoints;
 use highwater_sim::{ActionKind, Fact, History, Ledger, Limit, Outcome, Progress, Recording, Run};
 use std::cell::{Cell, OnceCell, RefCell};
-
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -157,7 +155,6 @@ async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>
     }
     let reader = (end < plan.schedule.end).then_some(CutShort::Reader);
     let totals = Totals::of(&outcome);
-
     Done {
         failures: failures(&run, &assessment),
         roster: Rc::new(Roster::new(&run)),
@@ -202,7 +199,6 @@ pub struct Done {
     pub(super) reasons: Reasons,
     /// The fate of each record.
     pub ledger: Ledger,
-
     /// What the charts show of the ledger.
     pub account: Account,
     /// Speeds up drawing the charts.
@@ -329,13 +325,17 @@ fn interesting(history: &History, end: Time) -> Time {
 /// From the first fault until its consequences are over, if that is a small part of a long run.
 fn failures(run: &Run, assessment: &Assessment) -> Option<(Time, Time)> {
     const LONG: Time = Time(60_000_000);
+    const AFTERMATH: Micros = Micros::from_millis(45_000);
     let (history, actions) = (run.history(), &run.schedule().actions);
     let faults = history
         .actions
         .iter()
         .filter(|it| actions[it.1 as usize].action.kind() != ActionKind::Workload);
     let from = faults.clone().next()?.0;
-    let changes = history.partitions.iter().filter_map(|own| Some(own.changes.last()?.0));
+    // Leaders that go back minutes later are no failure.
+    let last = faults.clone().next_back()?.0;
+    let changes = history.partitions.iter().flat_map(|own| &own.changes).map(|it| it.0);
+    let changes = changes.filter(|time| *time < last + AFTERMATH);
     let waits = assessment.harms().iter().filter(|harm| harm.kind.is_time());
     let ends = waits.flat_map(|harm| &harm.parts).map(|part| part.when.1.min(run.now()));
     let to = faults.map(|it| it.0).chain(changes).chain(ends).max()?;

@@ -12,6 +12,7 @@ mod links;
 mod listing;
 #[cfg(not(target_arch = "wasm32"))]
 mod parsing;
+mod point;
 mod reader;
 #[cfg(not(target_arch = "wasm32"))]
 mod wording;

@@ -42,7 +42,6 @@ pub struct Lane {
     pub process: String,
     /// What takes long there; can be empty.
     pub slow: String,
-
     pub quick: Entry,
     pub is_menu_open: bool,
     /// `None` if it has no replica.

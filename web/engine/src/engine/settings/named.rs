@@ -9,15 +9,13 @@ use highwater_protocol::order;
 use highwater_scenario::edit::Owner;
 use highwater_scenario::keys::{self, Key, Levels};
 
-/// The keys in some texts that the script can set. A plain word counts only before its value.
+/// The keys in some texts that the script can set. Plain words such as "replicas" are prose.
 pub fn settings_in<'a>(script: &Script, texts: impl Iterator<Item = &'a str>) -> Vec<String> {
     let is_key = |c: char| c.is_ascii_alphanumeric() || c == '.';
     let mut found = Vec::new();
     for text in texts {
         for word in text.split(|c| !is_key(c)).map(|word| word.trim_end_matches('.')) {
-            let has_value =
-                || ["=", " (", "（"].iter().any(|it| text.contains(&format!("{word}{it}")));
-            let key = keys::find(word).filter(|_| word.contains('.') || has_value());
+            let key = keys::find(word).filter(|_| word.contains('.') || word == "acks");
             found.extend(key.filter(|key| !owners(script, key).is_empty()).map(|key| key.name));
         }
     }

@@ -1,0 +1,59 @@
+// Words, phases and the zoom lead to the point of a run.
+import assert from "node:assert/strict";
+import { by, find, ui, use } from "../controls.mjs";
+import { test } from "../harness.mjs";
+import { fitsAcross, link, open, script, uncovered } from "../page.mjs";
+
+const PHASES = `topic orders replicas=[1,2,3] min.insync.replicas=2
+producer web acks=all rate=10/s
+at 8s pause broker 3 for 42s
+at 32s crash broker 1
+run 60s
+`;
+
+test("a term gives its sentence and a link to a pointer and to keys", async ({ page, url }) => {
+  await open(page, url + link(PHASES));
+  await use(page, ui.term("in sync")).hover();
+  assert.match(await page.textContent(by("meaning")), /^The ISR, or in-sync replicas/);
+  assert.match(await page.getAttribute(ui.termLink, "href"), /#the-isr$/);
+  await use(page, ui.termInCharts).hover();
+  await page.waitForSelector(`${by("charts")} ${by("meaning")}`);
+  await page.mouse.move(0, 0);
+  await page.waitForSelector(by("meaning"), { state: "detached" });
+  await use(page, ui.term("replica")).press("Enter");
+  await uncovered(page, by("meaning"));
+  await page.keyboard.press("Escape");
+  await page.waitForSelector(by("meaning"), { state: "detached" });
+});
+
+test("a setting is changed where the verdict names it", async ({ page, url }) => {
+  await open(page, url + link(PHASES));
+  await use(page, ui.settingInReason("min.insync.replicas")).click();
+  await use(page, ui.entry("Value1")).click();
+  await page.locator(".verdict .sentence", { hasNotText: "26.3 s" }).waitFor();
+  assert.match(await script(page), /min\.insync\.replicas=1\n/);
+});
+
+test("a phase has the same number in chart and story, and a click on either goes there", async ({ page, url }) => {
+  await open(page, url + link(PHASES));
+  const current = (number) => page.locator(`${by("story")} [aria-current] .phase`, { hasText: number }).waitFor();
+  for (const number of ["3", "1"]) {
+    const { x, y, width, height } = await page.locator(`${by("charts")} .t-ph`, { hasText: number }).boundingBox();
+    await page.mouse.click(x + width / 2, y + height / 2);
+    await current(number);
+  }
+  await find.storyStep(page.locator(by("story")), "Broker 1 crashed").click();
+  await current("2");
+});
+
+for (const [width, height] of [[1366, 768], [390, 844]]) {
+  test(`one click zooms to the failures of a long run: ${width}`, async ({ page, url }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, url + link(PHASES.replace("run 60s", "run 10m")));
+    await fitsAcross(page);
+    await use(page, ui.zoomFailures).click();
+    await page.locator(`${by("charts")} .t-ph`, { hasText: "3" }).waitFor();
+    await use(page, ui.zoomWhole).click();
+    await page.waitForSelector(ui.zoomFailures);
+  });
+}
