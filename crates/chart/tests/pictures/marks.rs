@@ -133,3 +133,16 @@ fn a_commit_that_fails_is_not_labelled_as_done() {
     let drawn = svg::render(&Example::of("commit", script).draw(&Options::default()), Theme::Auto);
     assert!(drawn.contains(">open for") && !drawn.contains(">commit<"));
 }
+
+#[test]
+fn an_outage_ends_visibly_before_the_band_that_follows_it() {
+    let script = "topic t replicas=[1,2] min.insync.replicas=2\nproducer p rate=2/s retries=0\n\
+        at 5s stop broker 2\nat 9s rate p off\nrun 15s";
+    let picture = Example::of("refused", script).draw(&Options::default());
+    let bands = picture.items.iter().filter_map(|item| match item.shape {
+        Shape::Rect(band) if item.class == Class::Outage => Some(band),
+        _ => None,
+    });
+    let bands = Vec::from_iter(bands);
+    assert!(bands.len() == 2 && bands[0].right() + 2.0 < bands[1].x, "{bands:?}");
+}

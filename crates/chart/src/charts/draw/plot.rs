@@ -201,7 +201,11 @@ impl Canvas<'_, '_> {
     fn shade_gaps(&mut self) {
         let mut drawn: Vec<Rect> = Vec::new();
         for gap in &self.plot.gaps {
-            let own = self.frame.stretch(self.rect, gap.span, 3.0);
+            let mut own = self.frame.stretch(self.rect, gap.span, 3.0);
+            // Two that touch would read as one, with a wrong length.
+            if self.plot.gaps.iter().any(|it| it.span.0 == gap.span.1) {
+                own.width = (own.width - 3.0).max(3.0);
+            }
             if drawn.iter().any(|it| (it.x - own.x).abs() < 1.0 && own.width <= it.width) {
                 continue;
             }
