@@ -70,7 +70,7 @@ pub fn readout(history: &History, partition: PartitionId, time: Time) -> Option<
         leader_epoch: registration.map_or(-1, |r| r.leader_epoch),
         isr,
         min_insync_replicas: found.min_insync_replicas.at(time),
-        high_watermark: found.high_watermark.at(time),
+        high_watermark: high_watermark(found, time),
         replicas: found.replicas.iter().map(|r| replica_at(history, r, time)).collect(),
         positions: history
             .consumers
@@ -91,6 +91,22 @@ pub fn readout(history: &History, partition: PartitionId, time: Time) -> Option<
         log_start_offset: history.log_start(partition).and_then(|start| start.at(time)),
         last_stable_offset: history.last_stable(partition).and_then(|own| own.at(time)),
     })
+}
+
+/// A leader with a shorter log lowers the high watermark only when it hears of its election, but
+/// no more than its log is committed from the election on.
+fn high_watermark(partition: &PartitionHistory, time: Time) -> Option<Offset> {
+    let marks = &partition.high_watermark;
+    let (since, mark) = marks.get(marks.count_until(time).checked_sub(1)?);
+    let new_leaders_end = || {
+        let changes = partition.changes_until(time);
+        let leader = changes.last()?.2.registration.leader?;
+        let led = changes.iter().rev().take_while(|it| it.2.registration.leader == Some(leader));
+        let elected = led.last().filter(|it| it.0 > since)?.0;
+        let ends = &partition.replica(leader)?.log_end_offset;
+        Some(ends.at(elected).max(ends.at(time)).unwrap_or(0))
+    };
+    Some(new_leaders_end().map_or(mark, |end| end.min(mark)))
 }
 
 fn replica_at(history: &History, replica: &ReplicaHistory, time: Time) -> ReplicaReadout {

@@ -86,8 +86,18 @@ impl<'a> Case<'a> {
         (self.isr().len() as i64) < self.value(&self.own.min_insync_replicas)
     }
 
-    fn mark(self) -> Offset {
+    /// The high watermark that a leader set last.
+    fn last_mark(self) -> Offset {
         self.value(&self.own.high_watermark)
+    }
+
+    /// No more is committed than a leader holds that hasn't set a high watermark of its own yet.
+    fn mark(self) -> Offset {
+        let marks = &self.own.high_watermark;
+        let set = marks.iter().take_while(|it| it.0 <= self.time).last();
+        let is_new = |id: &NodeId| set.is_some_and(|it| self.at(it.0).leader() != Some(*id));
+        let leader = self.leader().filter(is_new).filter(|id| self.process(*id) != Process::Down);
+        self.last_mark().min(leader.map_or(Offset::MAX, |id| self.end(id)))
     }
 
     fn end(self, id: NodeId) -> Offset {

@@ -5,7 +5,7 @@ use crate::fitted::{fast, hard_case};
 use crate::flow::values;
 use crate::run;
 use highwater_chart::{ClusterPicture, Lang, Motion, Pace, Rect, RenderedCluster, first_partition};
-use highwater_protocol::Time;
+use highwater_protocol::{NodeId, Time};
 use highwater_sim::Run;
 
 const SIZE: (u32, u32) = (902, 265);
@@ -251,4 +251,16 @@ fn a_declared_latency_is_not_blamed_while_the_leader_is_down() {
         producer p acks=1 rate=2/s\nat 5.2s crash broker 1\nrun 20s";
     let svg = scene(script, 9_000).svg;
     assert!(svg.contains("still the leader<") && !svg.contains("500 ms</text>"), "{svg}");
+}
+
+#[test]
+fn at_an_unclean_election_no_more_is_committed_than_the_new_leader_holds() {
+    let run = run("brokers 1..2\ncontroller broker.session.timeout.ms=2s\n\
+        topic orders replicas=[1,2] unclean.leader.election.enable=true\n\
+        producer web rate=10/s\nat 2s crash broker 2\nat 10s crash broker 1\n\
+        at 12s start broker 2\nrun 20s");
+    let partition = run.history().partition(first_partition(run.history())).unwrap();
+    let elected = partition.changes.iter().find(|it| it.2.registration.leader == Some(NodeId(2)));
+    let scene = on_arrival(&run).render(&run, elected.unwrap().0, SIZE, &Motion::Paused, false);
+    assert_says(&scene, &["80 lost", "committed (high watermark) 20"]);
 }

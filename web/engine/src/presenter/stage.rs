@@ -5,7 +5,7 @@ use crate::msg::Msg;
 use crate::stage::{Status, log_of, statuses};
 use crate::text::{count, duration};
 use crate::view::{Entry, Icon, Lane, Log, Stage, View, Zoom};
-use highwater_chart::Motion;
+use highwater_chart::{Motion, readout};
 use highwater_protocol::broker::{Pace, ReplicaView};
 use highwater_protocol::{Micros, NodeId, order};
 use highwater_sim::view::BrokerView;
@@ -19,7 +19,7 @@ impl Snapshot<'_> {
     pub fn stage(&self, (width, motion): (u32, &Motion), zoom: Zoom, menu: Option<NodeId>) -> View {
         let (view, run, partition) = (self.view, &self.done.run, self.partition);
         let committed =
-            run.history().partition(partition).and_then(|it| it.high_watermark.at(view.time));
+            readout(run.history(), partition, view.time).and_then(|it| it.high_watermark);
         let registration = view.metadata.partition(partition);
         let isr = registration.map_or(&[][..], |r| &r.isr).iter().map(NodeId::to_string);
         let brokers = view.brokers.iter().zip(statuses(view, run.history(), partition));

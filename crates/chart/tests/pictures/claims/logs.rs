@@ -99,7 +99,7 @@ pub fn of_replica(case: Case, id: NodeId, value: &OfReplica) -> bool {
         AwaitedLeader => case.leader().is_none() && may_lead && !case.serves(id),
         ElectedBehind(lacked) => {
             let [then, _] = election(case, id);
-            leads && then.mark() - then.end(id) == lacked
+            leads && then.last_mark() - then.end(id) == lacked
         }
         ElectedUncleanly => leads && !election(case, id)[1].isr().contains(&id),
         LastKnownLeader => {
@@ -191,7 +191,7 @@ fn has_members(case: Case, members: &Members) -> bool {
 fn fell(case: Case, Fall { time, from, to, leader, cause }: Fall) -> bool {
     let (before, then) = (case.at(Time(time.0 - 1)), case.at(time));
     let was_out = || !election(then, leader)[1].isr().contains(&leader);
-    (before.mark(), then.mark()) == (from, to)
+    (before.last_mark(), then.last_mark()) == (from, to)
         && to < from
         && match cause {
             FallCause::UncleanElection => then.end(leader) < from && was_out(),
@@ -237,7 +237,9 @@ pub fn of_log(case: Case, value: &OfLog) -> bool {
             2 * case.instants().filter(holds_back).count() > case.instants().count()
         }),
         Written(id) => case.always(|it| {
-            it.leader() == Some(id) && it.process(id) != Process::Down && it.end(id) >= it.mark()
+            it.leader() == Some(id)
+                && it.process(id) != Process::Down
+                && it.end(id) >= it.last_mark()
         }),
         LastStable(offset) => stable == Some(offset),
         Replaced { ref offsets, in_log_of, is_newer } => {
