@@ -367,9 +367,7 @@ impl Ledger {
         let mut partitions = Availability::of(&sources).await;
         let mut unavailable = vec![Vec::new(); history.partitions.len()];
         for own in &partitions {
-            let index = usize::from(own.partition.0);
-            let too_few = history.partitions[index].below_min_isr(history.now);
-            unavailable[index] = merged([&own.no_working_leader[..], &too_few].concat());
+            unavailable[usize::from(own.partition.0)] = own.unavailable(&sources);
         }
         let (mut producers, mut all) = (Vec::new(), Vec::new());
         for (index, spec) in layout.schedule.producers.iter().enumerate() {

@@ -1,6 +1,6 @@
 //! When a partition could not be used: without a leader, or without progress for acks=all.
 
-use super::outages::clipped;
+use super::outages::{UsualWait, clipped};
 use super::{DELAY, Outages, Sources};
 use crate::pause::{self, pause};
 use crate::recording::history::{History, Interval, PartitionHistory, Process, merged};
@@ -52,6 +52,17 @@ impl Availability {
         let links = environment.links.iter();
         let own = links.filter(|it| is_replica(it.link.from) && is_replica(it.link.to));
         DELAY.max(own.filter_map(|it| it.latency).fold(environment.latency, Micros::max) * 4)
+    }
+
+    /// When slow links don't explain a client's wait: there was no working leader, the ISR was too
+    /// small, or the high watermark stood still for longer than copying takes.
+    pub(super) fn unavailable(&self, sources: &Sources) -> Vec<Interval> {
+        let history = sources.history;
+        let copying = UsualWait::new(&sources.layout.schedule, Micros::ZERO, 0).network;
+        let mut all = history.partitions[usize::from(self.partition.0)].below_min_isr(history.now);
+        all.extend(&self.no_working_leader);
+        all.extend(self.stuck.iter().filter(|(from, to)| to.since(*from) > DELAY + copying));
+        merged(all)
     }
 
     /// Adds the outages of a producer, which waits for `all` replicas or not.

@@ -1,7 +1,7 @@
 //! Waits that no error announces, or that a setting seems to excuse.
 
 use super::stories::with_minimum;
-use super::{ask, in_full};
+use super::{ask, in_full, verdict};
 
 #[test]
 fn a_transaction_that_times_out_excuses_no_wait() {
@@ -147,4 +147,16 @@ fn reads_are_interrupted_while_replication_stalls_under_acks_1() {
         consumer a group.id=g
         at 7s cut broker 1 <-> broker 3 for 10s";
     ask("run", script).begins("Group g stalled for 10 s").lacks("Reads were not");
+}
+
+#[test]
+fn slow_links_do_not_excuse_the_wait_for_a_crashed_follower() {
+    let script = |fault| {
+        format!(
+            "link broker 1 <-> brokers 2..3 latency=400ms\ntopic t replicas=[1,2,3]
+            producer p acks=all rate=2/s\n{fault}\nrun 24s"
+        )
+    };
+    verdict(&script("at 4s crash broker 3")).says(&["Writes stopped"]).lacks("not interrupted");
+    verdict(&script("")).says(&["Writes were not interrupted."]);
 }
