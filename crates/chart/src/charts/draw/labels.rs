@@ -180,6 +180,9 @@ impl Labels {
                 (before, step.bottom() - LINE),
                 (before, above),
                 (after, above),
+                // The line often rises again at once.
+                (after + LINE, step.bottom() - LINE),
+                (after + LINE, step.y - LINE),
             ];
             Vec::from_iter(sides.map(|(x, y)| self.at(x, y, width)))
         };

@@ -229,4 +229,8 @@ fn a_high_watermark_that_falls_says_why() {
                   producer web acks=all rate=5/s\nat 3s crash broker 2 for 25s\n\
                   at 25s crash broker 1\nrun 60s";
     assert_charted(script, LAPTOP, &["unclean election"], &[]);
+    let rises_at_once = "topic t replicas=[2,3,1] unclean.leader.election.enable=true\n\
+        producer p rate=4/s\nat 3s crash broker 1 for 21s\nat 4s crash broker 3 for 16s\n\
+        at 18s crash broker 2\nrun 45s";
+    assert_charted(rises_at_once, LAPTOP, &["unclean election"], &[]);
 }
