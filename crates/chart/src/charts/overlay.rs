@@ -86,7 +86,7 @@ impl Value {
             Value::Lag(group) => {
                 let own = history.groups.get(*group)?;
                 let first = own.partitions.iter().find(|it| it.committed_at(time).is_some())?;
-                (first.partition, OfGroup::TotalLag(own.lag(history, time) as i64).of(*group))
+                (first.partition, OfGroup::TotalLag(own.lag(history, time)).of(*group))
             }
             Value::Writes(ids, stops) => {
                 // An outage that the run ends in still lasts at its last instant.

@@ -147,22 +147,12 @@ fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
     };
     let offset_of = |name| vec![words.offset_short(name), words.line_commit.to_owned()].into();
     if let Some(series) = history.last_stable(id) {
-        add(
-            Class::LastStable,
-            words.line_stable.into(),
-            words.last_stable.to_owned(),
-            SeriesKey::LastStable(id),
-            series,
-        );
+        let (note, key) = (words.last_stable.to_owned(), SeriesKey::LastStable(id));
+        add(Class::LastStable, words.line_stable.into(), note, key, series);
     }
     if let Some(series) = history.log_start(id) {
-        add(
-            Class::LogStart,
-            words.line_start.into(),
-            words.log_start.to_owned(),
-            SeriesKey::LogStart(id),
-            series,
-        );
+        let (note, key) = (words.log_start.to_owned(), SeriesKey::LogStart(id));
+        add(Class::LogStart, words.line_start.into(), note, key, series);
     }
     let groups = readers::of(history, subject.account, id);
     for (rank, (index, own)) in groups.iter().copied().enumerate().take(2) {

@@ -150,6 +150,7 @@ fn stands(case: Case, id: NodeId, standing: Standing) -> bool {
     }
 }
 
+#[expect(clippy::too_many_lines, reason = "a flat match over all claims")]
 pub fn of_partitions(case: Case, ids: &[PartitionId], value: &OfPartitions) -> bool {
     let each = |case: Case<'_>, holds: &dyn Fn(Case) -> bool| {
         ids.iter().map(|id| case.of(*id)).filter(|it| it.state().is_some() && holds(*it)).count()

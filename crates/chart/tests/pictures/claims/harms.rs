@@ -91,6 +91,7 @@ fn outages_of(case: Case, waiter: Waiter, id: PartitionId) -> Vec<Interval> {
     clipped(&Vec::from_iter(all.map(|it| it.when)), (Time::ZERO, case.time)).collect()
 }
 
+#[expect(clippy::too_many_lines, reason = "a flat match over all claims")]
 pub fn of_harm(case: Case, value: &OfHarm) -> bool {
     match *value {
         OfHarm::Verdict { kind, within, amount, ref clients, tense } => {

@@ -39,7 +39,8 @@ impl Reader {
 
 #[test]
 fn playing_hurries_through_waits_and_rests_at_what_was_promised() {
-    let clicks: [(fn(&mut Reader), &str); 3] = [
+    type Click = fn(&mut Reader);
+    let clicks: [(Click, &str); 3] = [
         (|it| it.send(Msg::Act("crash broker 1".into())), ">2 lost<"),
         (|it| it.suggest(0), "out of sync"),
         (|it| it.suggest(1), "NOT_ENOUGH_"),
@@ -97,7 +98,7 @@ fn the_readout_is_of_the_chart_that_is_pointed_at() {
     let mut reader = Reader::at(first_preset().script(), 5);
     reader.send(Msg::Act("crash broker 1".into()));
     reader.send(Msg::Pin(true));
-    reader.send(Msg::Text(reader.0.text.replace("acks=1", "acks=all").into()));
+    reader.send(Msg::Text(reader.0.text.replace("acks=1", "acks=all")));
     let each = (0..33).filter_map(|step| {
         let pointed = ChartPoint::Under(250.0, f64::from(step) * 10.0);
         match reader.view(Query::Readout((918, Some(330)), pointed)) {
