@@ -2,7 +2,7 @@
 //! It begins once the cluster is in sight, and never for a reader who prefers less motion.
 
 use super::State;
-use crate::msg::{Control, FlowShown, SPEED_ONE, SPEEDS};
+use crate::msg::{Control, FlowShown, SPEED_ONE, SPEEDS, Tab};
 use highwater_chart::Promise;
 use highwater_protocol::{Micros, Time};
 use highwater_sim::ActionKind;
@@ -16,6 +16,8 @@ const MORE: Micros = Micros::from_secs(10);
 #[derive(Default)]
 pub(super) struct Watching {
     is_revealed: bool,
+    /// How the picture was when it was last in sight.
+    last_shown: FlowShown,
     /// From where to play as soon as that is possible, and where to pause.
     wanted: Option<(Time, Time)>,
     /// Whether the reader has asked for it, so that it plays with reduced motion too.
@@ -34,6 +36,9 @@ impl State {
 
     pub(super) fn show_flow(&mut self, shown: FlowShown) {
         self.flow = shown;
+        if shown != FlowShown::No {
+            self.watching.last_shown = shown;
+        }
         self.play_if_wanted();
     }
 
@@ -54,7 +59,9 @@ impl State {
     /// Plays from a reader's action until what it promises. Without motion, only an action that
     /// names its promise goes there.
     pub(super) fn watch_for(&mut self, promise: Promise, from: Time) {
-        match self.flow {
+        // A phone shows the suggestions in place of the picture, which comes back with the click.
+        let is_hidden = self.flow == FlowShown::No && self.tab == Tab::Charts;
+        match if is_hidden { self.watching.last_shown } else { self.flow } {
             FlowShown::Moving => self.watch(Some(from), Time::NEVER),
             FlowShown::Still if promise != Promise::Consequence => {}
             _ => return,

@@ -58,6 +58,18 @@ fn playing_hurries_through_waits_and_rests_at_what_was_promised() {
 }
 
 #[test]
+fn a_suggestion_plays_when_the_picture_comes_back_into_sight() {
+    for shown in [FlowShown::Moving, FlowShown::Still] {
+        let mut reader = watching(shown);
+        reader.send(Msg::ShowFlow(FlowShown::No));
+        reader.suggest(0);
+        reader.send(Msg::ShowFlow(shown));
+        reader.play_on();
+        assert!(reader.picture().contains("out of sync"), "{shown:?}");
+    }
+}
+
+#[test]
 fn without_motion_a_suggestion_goes_straight_to_its_point() {
     let mut reader = watching(FlowShown::Still);
     reader.suggest(0);
