@@ -109,7 +109,7 @@ impl Layout<'_> {
                 </main>
                 if !ui.embed && !is_brought { { views::pages(ui, page, &self.reading, x) } }
                 if let Some(Overlay::Setting(key, place)) = &page.overlay {
-                    <div>
+                    <div class="of-setting">
                         <TreeMenu of={MenuOf::Setting(key.clone())}
                             opener={format!("[data-setting='{place}']")} />
                     </div>

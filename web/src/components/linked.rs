@@ -37,9 +37,13 @@ impl<'a> Linker<'a> {
                 continue;
             }
             while let Some((range, link)) = self.first_link(rest) {
-                // A line can break at a button, so that takes its punctuation along.
+                // A line can break at a button, so that takes its value and punctuation along.
                 let start = rest[..range.start].trim_end_matches(['(', '（']).len();
-                let after = rest[range.end..].trim_start_matches(|c| ").,:;），。：；".contains(c));
+                let value = rest[range.end..].strip_prefix('=');
+                let after = value.map_or(&rest[range.end..], |value| {
+                    value.trim_start_matches(|c: char| c.is_ascii_alphanumeric())
+                });
+                let after = after.trim_start_matches(|c| ").,:;），。：；".contains(c));
                 let end = rest.len() - after.len();
                 parts.push(html! { rest[..start].to_owned() });
                 parts.push(html! {
