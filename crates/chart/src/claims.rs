@@ -75,7 +75,7 @@ impl<'a> Labeler<'a> {
             Statement::Log(value) => value.wordings(with),
             Statement::Partitions(ids, value) => value.wordings(ids, with),
             Statement::Controller(value) => value.wordings(with),
-            Statement::Producer(_, value) => value.wordings(with),
+            Statement::Producer(index, value) => value.wordings(*index, with),
             Statement::Program(value) => value.wording(with).into(),
             Statement::Reader(client, value) => value.wordings(*client, with),
             Statement::Group(index, value) => value.wordings(*index, with),

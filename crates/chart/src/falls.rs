@@ -2,7 +2,7 @@
 
 use crate::claims::{Fall, FallCause};
 use highwater_protocol::order;
-use highwater_sim::PartitionHistory;
+use highwater_sim::{PartitionHistory, Process};
 
 /// In order of time. It falls only when a leader takes over or loses records, so only the points
 /// around those are looked at.
@@ -18,17 +18,22 @@ pub(crate) fn of(partition: &PartitionHistory) -> Vec<Fall> {
         let ((_, from), (time, to)) = (marks.get(index - 1), marks.get(index));
         let past = partition.changes_until(time);
         let leader = past.iter().rev().find_map(|own| own.2.registration.leader)?;
-        let mut pairs = past.windows(2).map(|pair| [0, 1].map(|it| &pair[it].2.registration));
-        let election = pairs
-            .rfind(|[before, after]| before.leader != Some(leader) && after.leader == Some(leader));
-        let cause =
-            match (partition.replica(leader)?.log_end_offset.at(time) < Some(from), election) {
-                (false, _) => FallCause::EarlierMark,
-                (true, Some([before, after])) if after.is_elected_uncleanly(before) => {
-                    FallCause::UncleanElection
-                }
-                (true, _) => FallCause::ShorterLog,
-            };
+        let leads = |index: usize| past[index].2.registration.leader == Some(leader);
+        let election = (1..past.len()).rfind(|index| leads(*index) && !leads(index - 1));
+        let is_unclean = election.is_some_and(|index| {
+            past[index].2.registration.is_elected_uncleanly(&past[index - 1].2.registration)
+        });
+        let (replica, term) = (partition.replica(leader)?, past[election.unwrap_or(0)].0..time);
+        let mut states = replica.states.iter().filter(|own| term.contains(&own.0));
+        let cause = if replica.log_end_offset.at(time) >= Some(from) {
+            FallCause::EarlierMark
+        } else if states.any(|own| own.1.process == Process::Down) {
+            FallCause::Restart
+        } else if is_unclean {
+            FallCause::UncleanElection
+        } else {
+            FallCause::ShorterLog
+        };
         Some(Fall { time, from, to, leader, cause })
     };
     let lower = near.filter(|index| marks.get(*index).1 < marks.get(index - 1).1);

@@ -8,7 +8,7 @@ pub(crate) use groups::groups_at;
 use crate::charts::content::segments::{band, first_gain};
 use crate::shapes::Class;
 use highwater_protocol::{LeaderEpoch, NodeId, Offset, PartitionId, Time, order};
-use highwater_sim::{History, PartitionHistory, ReplicaHistory, ReplicaState, Series};
+use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Series};
 
 /// Everything that the panels show of one partition at one instant.
 #[derive(Clone, PartialEq, Debug)]
@@ -93,9 +93,9 @@ pub fn readout(history: &History, partition: PartitionId, time: Time) -> Option<
     })
 }
 
-/// A leader with a shorter log lowers the high watermark only when it hears of its election, but
-/// no more than its log is committed from the election on.
-fn high_watermark(partition: &PartitionHistory, time: Time) -> Option<Offset> {
+/// No more is committed than a new leader holds, unless it has failed. The history has that only
+/// from when the leader hears of its election.
+pub(crate) fn high_watermark(partition: &PartitionHistory, time: Time) -> Option<Offset> {
     let marks = &partition.high_watermark;
     let (since, mark) = marks.get(marks.count_until(time).checked_sub(1)?);
     let new_leaders_end = || {
@@ -103,8 +103,11 @@ fn high_watermark(partition: &PartitionHistory, time: Time) -> Option<Offset> {
         let leader = changes.last()?.2.registration.leader?;
         let led = changes.iter().rev().take_while(|it| it.2.registration.leader == Some(leader));
         let elected = led.last().filter(|it| it.0 > since)?.0;
-        let ends = &partition.replica(leader)?.log_end_offset;
-        Some(ends.at(elected).max(ends.at(time)).unwrap_or(0))
+        let own = partition.replica(leader)?;
+        let [first, end] = [elected, time].map(|at| own.states.partition_point(|it| it.0 <= at));
+        let states = &own.states[first.saturating_sub(1)..end];
+        let has_failed = states.iter().any(|it| it.1.process == Process::Down);
+        (!has_failed).then(|| own.log_end_offset.at(time).unwrap_or(0))
     };
     Some(new_leaders_end().map_or(mark, |end| end.min(mark)))
 }

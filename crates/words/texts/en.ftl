@@ -3672,6 +3672,9 @@ chart-falls-unaware = falls to { $offset }, the last that { $broker } knew as fo
 chart-falls-shorter = falls to { $offset }: { $broker } leads, and lacks the rest
     .short = falls: the leader lacks records
 # $offset, $broker
+chart-falls-restarted = falls to { $offset }: { $broker } restarted without the rest
+    .short = falls: the leader lost records
+# $offset, $broker
 chart-falls-unclean = falls to { $offset }: unclean election of { $broker }
     .short = falls: unclean election
 chart-commits-late = commits are late
@@ -4053,6 +4056,7 @@ flow-no-producer = no producer
 flow-consumer = consumer { $name }
 flow-consumers = { $count } consumers
 flow-acknowledged = { $count } acknowledged
+flow-sent-without-acks = { $count } sent
 flow-waiting = { $count } waiting
 flow-refused = { $count } refused
 flow-all-partitions = (in all partitions)
@@ -4463,7 +4467,7 @@ flow-took = the last took { $time }
 # $led, $followed, $all
 flow-leads-and-follows = leads { $led }, follows { $followed }
     .short = leads { $led } of { $all }
-    .shorter = { $led } of { $all }
+    .shorter = leads { $led }
 # $group, $offset
 flow-pointer-of-group = { $group }'s committed offset { $offset }
     .short = { $group }'s commit { $offset }
@@ -7672,6 +7676,8 @@ step-until-expired =
     }
 # $clients, $nodes
 step-waited-for = { $clients } waited for { $nodes }
+# $clients, $brokers
+step-waited-for-copy = { $clients } waited for { $brokers } to copy a write
 step-no-leader = { $clients } waited for a leader
 step-no-coordinator = { $clients } found no coordinator
 # $clients, $minimum

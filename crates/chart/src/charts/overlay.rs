@@ -7,6 +7,7 @@ use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::names::Names;
 use crate::options::PanelKind;
+use crate::readout::high_watermark;
 use crate::shapes::{Chart, Class, Item, Rect, Shape};
 use crate::terms::Term;
 use highwater_protocol::{PartitionId, Time};
@@ -80,7 +81,7 @@ impl Value {
                 (*id, OfLog::InSync { size, replicas, minimum }.into())
             }
             Value::Committed(id) => {
-                let offset = history.partition(*id)?.high_watermark.at(time).unwrap_or(0);
+                let offset = high_watermark(history.partition(*id)?, time).unwrap_or(0);
                 (*id, OfLog::Committed(offset).into())
             }
             Value::Lag(group) => {

@@ -80,7 +80,9 @@ pub struct Fall {
 pub enum FallCause {
     /// The leader lacks committed records, and wasn't in the ISR.
     UncleanElection,
-    /// It lacks them for another reason, such as a loss of power.
+    /// It had them, and came back from a failure without them.
+    Restart,
+    /// It lacks them for another reason, such as a loss of power before its election.
     ShorterLog,
     /// It has the records, and knew only an earlier high watermark.
     EarlierMark,
@@ -159,6 +161,7 @@ impl Fall {
         let (offset, broker) = (&count(self.to), &with.broker(self.leader));
         match self.cause {
             FallCause::UncleanElection => with.chart.falls_unclean_wordings(offset, broker),
+            FallCause::Restart => with.chart.falls_restarted_wordings(offset, broker),
             FallCause::ShorterLog => with.chart.falls_shorter_wordings(offset, broker),
             FallCause::EarlierMark => with.chart.falls_unaware_wordings(offset, broker),
         }

@@ -40,10 +40,10 @@ pub enum OfPartitions {
     },
     /// How many of them take writes.
     TakeWrites(usize),
-    /// The longest time in which one of them took none.
-    NoWrites(Micros),
-    /// One of them has too few in sync for acks=all.
-    RefuseWrites,
+    /// So many of them took none, and the longest time in which one didn't.
+    NoWrites(usize, Micros),
+    /// So many of them have too few in sync for acks=all.
+    RefuseWrites(usize),
     AllTakeWrites,
     /// Of the worst of them.
     Health(Health),
@@ -113,14 +113,16 @@ impl OfPartitions {
                 let (some, all) = (&count(some), &count(ids.len()));
                 vec![chart.writes_value(some, all), chart.isr_value(some, all)].into()
             }
-            Self::NoWrites(length) => {
+            Self::NoWrites(some, length) => {
                 let mut wordings = chart.no_writes_up_to_wordings(&length_label(length));
-                if ids.len() == 1 {
+                if some == 1 {
                     wordings[0] = chart.no_writes(&length_label(length));
                 }
-                wordings
+                of_some(wordings, some, ids.len(), with)
             }
-            Self::RefuseWrites => chart.refuses_writes_wordings(),
+            Self::RefuseWrites(some) => {
+                of_some(chart.refuses_writes_wordings(), some, ids.len(), with)
+            }
             Self::AllTakeWrites => chart.takes_writes.into(),
             Self::Health(Health::NoLeader) => {
                 Wordings::from(chart.health_no_leader).or(chart.mark_no_writes)
@@ -142,6 +144,15 @@ impl Trouble {
             Trouble::Outage => flow.column_waits_wordings(),
         }
     }
+}
+
+/// Says for how many of the partitions a state holds, unless it does for all.
+fn of_some(state: Wordings, some: usize, all: usize, with: &Phrasing) -> Wordings {
+    if some == all {
+        return state;
+    }
+    let share = with.chart.isr_value(&count(some), &count(all));
+    state.reworded(&|text| says(with.chart, &share, text))
 }
 
 fn cell(standing: Standing, [alike, all, partitions]: [usize; 3], with: &Phrasing) -> Wordings {
@@ -167,7 +178,7 @@ fn cell(standing: Standing, [alike, all, partitions]: [usize; 3], with: &Phrasin
         }
         _ if alike < all => {
             let share = with.chart.isr_value(&some, &every);
-            counted(&share).or(share)
+            counted(&share).or(counted(&some)).or(format!("×{some}"))
         }
         // The word alone would speak for all of the column.
         _ if alike < partitions => counted(&some).or(format!("×{some}")),

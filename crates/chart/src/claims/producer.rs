@@ -68,8 +68,9 @@ impl OfProducer {
         Statement::Producer(producer, self)
     }
 
-    pub(super) fn wordings(&self, with: &Phrasing) -> Wordings {
+    pub(super) fn wordings(&self, index: usize, with: &Phrasing) -> Wordings {
         let Phrasing { flow, chart, names, .. } = with;
+        let acks = names.schedule.producers.get(index).map(|it| it.config.acks);
         match *self {
             Self::Acks(acks) => format!("acks={acks}").into(),
             Self::Idempotent(true) => flow.idempotent.into(),
@@ -78,6 +79,9 @@ impl OfProducer {
             Self::OutputOf(member) => flow.output_of(with.consumer(member)).into(),
             Self::Keys { partition, here, all } => {
                 flow.keys_wordings(&count(here), &count(all), &names.partition(partition))
+            }
+            Self::Acknowledged(records) if acks == Some(Acks::None) => {
+                flow.sent_without_acks(&count(records)).into()
             }
             Self::Acknowledged(records) => flow.acknowledged(&count(records)).into(),
             Self::Waiting(records, wait) => {

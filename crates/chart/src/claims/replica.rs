@@ -4,7 +4,7 @@ use super::{Phrasing, Statement};
 use crate::shapes::Class;
 use crate::words::{band_names, listed};
 use highwater_protocol::metadata::PartitionRegistration;
-use highwater_protocol::{Event, NodeId, Offset, Time};
+use highwater_protocol::{Acks, Event, NodeId, Offset, Time};
 use highwater_sim::probe::Countdown;
 use highwater_words::{Wordings, bytes, count};
 
@@ -97,6 +97,10 @@ impl Assignment {
     }
 }
 
+fn has_acks_0(with: &Phrasing) -> bool {
+    with.names.schedule.producers.iter().any(|it| it.config.acks == Acks::None)
+}
+
 impl OfReplica {
     pub(crate) fn of(self, broker: NodeId) -> Statement {
         Statement::Replica(broker, self)
@@ -141,6 +145,10 @@ impl OfReplica {
             BackInIsr => flow.back_in_isr.into(),
             Removed { from, records, how, .. } => removed(from, records, how, with),
             HasLost(records) => flow.of_the_lost_wordings(&count(records)),
+            // Nobody acknowledges a write with acks=0.
+            Unreplicated { alone, sent: 0 } if has_acks_0(with) => {
+                flow.one_copy_wordings(&count(alone)).shortest().into()
+            }
             Unreplicated { alone, sent: 0 } => flow.one_copy_wordings(&count(alone)),
             Unreplicated { alone: 0, sent } => flow.on_their_way(&count(sent)).into(),
             Unreplicated { alone, sent } => flow

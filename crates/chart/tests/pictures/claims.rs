@@ -93,11 +93,15 @@ impl<'a> Case<'a> {
 
     /// No more is committed than a leader holds that hasn't set a high watermark of its own yet.
     fn mark(self) -> Offset {
-        let marks = &self.own.high_watermark;
-        let set = marks.iter().take_while(|it| it.0 <= self.time).last();
-        let is_new = |id: &NodeId| set.is_some_and(|it| self.at(it.0).leader() != Some(*id));
-        let leader = self.leader().filter(is_new).filter(|id| self.process(*id) != Process::Down);
-        self.last_mark().min(leader.map_or(Offset::MAX, |id| self.end(id)))
+        let set = self.own.high_watermark.iter().take_while(|it| it.0 <= self.time).last();
+        let (Some((set, _)), Some(leader)) = (set, self.leader()) else { return self.last_mark() };
+        let changes = self.own.changes_until(self.time).iter().rev();
+        let elected = changes.take_while(|it| it.2.registration.leader == Some(leader)).last();
+        let elected = elected.unwrap().0;
+        let states = self.run.history().broker(leader).unwrap().states.iter().map(|it| it.0);
+        let mut times = states.filter(|it| (elected..=self.time).contains(it)).chain([elected]);
+        let is_new = elected > set && times.all(|it| self.at(it).process(leader) != Process::Down);
+        self.last_mark().min(if is_new { self.end(leader) } else { Offset::MAX })
     }
 
     fn end(self, id: NodeId) -> Offset {

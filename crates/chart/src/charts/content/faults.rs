@@ -68,6 +68,13 @@ fn fault(frame: &Frame, actions: Vec<(Time, u32)>) -> Fault {
             lines.push(words.happens_at(&frame.time_text(*time), &said));
         }
     }
+    // Too many for one name: the causes get their own.
+    for (verb, own) in std::mem::take(&mut kinds) {
+        let is_counted = targets(names, &own).starts_with('×');
+        let parts: (Vec<_>, Vec<_>) = own.iter().partition(|it| is_counted && causes.contains(it));
+        let parts = [parts.0, parts.1].into_iter().filter(|it| !it.is_empty());
+        kinds.extend(parts.map(|own| (verb.clone(), own)));
+    }
     order::sort_by_key(&mut kinds, |(_, own)| {
         let is_cause = own.iter().any(|action| causes.contains(action));
         (!is_cause, own[0].kind() != ActionKind::Crash, !is_fault(own[0]))

@@ -66,7 +66,10 @@ pub(super) fn add_cure(before: &Plot, after: &mut Plot) {
     // It is the point of the comparison, so it gets its place before an outage's label.
     for gap in &mut after.gaps {
         gap.is_point = false;
-        gap.phases.clear();
+        // The story beside it has these numbers.
+        if gap.phases.iter().all(|it| it.number.is_none()) {
+            gap.phases.clear();
+        }
     }
     after.total.clear();
     let place = after.marks.iter().filter(|it| it.is_point).count();

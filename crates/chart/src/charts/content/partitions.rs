@@ -9,8 +9,8 @@ use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::shapes::Class;
 use crate::topics::ordinary;
-use highwater_protocol::{PartitionId, Time, order};
-use highwater_sim::ledger::{Interval, merged, total};
+use highwater_protocol::{Micros, PartitionId, Time, order};
+use highwater_sim::ledger::{merged, total};
 use highwater_words::{ChartTexts, Wordings, count as thousands};
 
 pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
@@ -19,14 +19,10 @@ pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     let lane = |(group, is_rest): (&Group, bool)| {
         let (names, mut bands) = (names(frame, group, is_rest), course(frame, account, group));
         // The rest are not alike, and their lane shows the worst of them.
-        for band in bands
-            .iter_mut()
-            .filter(|it| is_rest && !matches!(it.class, Class::Healthy | Class::Track))
-        {
-            let short = (band.class == Class::ProducerWaits).then_some(frame.words.mark_no_writes);
-            let texts =
-                [&*band.note].into_iter().chain(short).map(|it| frame.words.some_of_them(it));
-            *band = Band::new(band.span, band.class, texts.collect());
+        let is_exact =
+            |class| matches!(class, Class::Healthy | Class::Track | Class::ProducerWaits);
+        for band in bands.iter_mut().filter(|it| is_rest && !is_exact(it.class)) {
+            *band = Band::new(band.span, band.class, frame.words.some_of_them(&band.note).into());
         }
         let is_chosen = frame.partition.is_some_and(|it| group.members.contains(&it.partition));
         let summary = Summary {
@@ -57,39 +53,41 @@ pub(super) fn chart(frame: &Frame, most: usize) -> Vec<Row<'static>> {
     titled(title, account.groups.rows(most).into_iter().map(lane).collect())
 }
 
-/// Each outage of writes in these partitions.
-fn stops(account: &Account, ids: &[PartitionId]) -> Vec<Interval> {
-    let own = ids.iter().filter_map(|id| account.partition(*id));
-    own.flat_map(|it| &it.no_writes.any).copied().collect()
-}
-
 /// What producers saw of a group. Where they saw nothing, its health.
 fn course(frame: &Frame, account: &Account, group: &Group) -> Vec<Band> {
-    let (words, each) = (frame.words, stops(account, &group.members));
-    let is_written =
-        group.members.iter().filter_map(|id| account.partition(*id)).any(|it| it.is_written);
+    let words = frame.words;
+    let members = Vec::from_iter(group.members.iter().filter_map(|id| account.partition(*id)));
+    let is_written = members.iter().any(|it| it.is_written);
     // Trouble begins a moment before a producer notices it.
-    let stopped = merged([&each, group.course.or_worse(Health::NoLeader)].concat());
+    let each = members.iter().flat_map(|it| &it.no_writes.any);
+    let stopped = merged(each.chain(group.course.or_worse(Health::NoLeader)).copied().collect());
     let index = |time: Time| stopped.partition_point(|(_, to)| *to <= time);
-    let mut longest = vec![None; stopped.len() + 1];
-    for (from, to) in each {
-        longest[index(from)] = longest[index(from)].max(Some(to.since(from)));
+    // For each stretch: how many partitions stop in it, and their longest outage.
+    let mut stops = vec![(0, Micros::ZERO); stopped.len() + 1];
+    for own in &members {
+        for within in own.no_writes.any.chunk_by(|one, next| index(one.0) == index(next.0)) {
+            let (count, longest) = &mut stops[index(within[0].0)];
+            *count += 1;
+            *longest = within.iter().map(|(from, to)| to.since(*from)).fold(*longest, Micros::max);
+        }
     }
-    let own = group.members.iter().filter_map(|id| account.partition(*id));
-    let refusing = merged(own.flat_map(|it| &it.refusing).copied().collect());
-    let mut times = [edges(&stopped), edges(&refusing)].concat();
+    let mut times = edges(&stopped);
+    times.extend(members.iter().flat_map(|it| edges(&it.refusing)));
     times.extend(Health::ALL.iter().flat_map(|it| edges(group.course.or_worse(*it))));
     let state = |time| {
         let health = Health::ALL.into_iter().find(|it| covers(group.course.or_worse(*it), time));
-        let (class, value) = match (longest[index(time)].filter(|_| covers(&stopped, time)), health)
-        {
-            (Some(length), _) => (Class::ProducerWaits, OfPartitions::NoWrites(length)),
+        let stop = Some(stops[index(time)]).filter(|it| it.0 > 0 && covers(&stopped, time));
+        let refusing = members.iter().filter(|it| covers(&it.refusing, time)).count();
+        let (class, value) = match (stop, health) {
+            (Some((some, length)), _) => {
+                (Class::ProducerWaits, OfPartitions::NoWrites(some, length))
+            }
             (_, None) if frame.observed.is_some() => {
                 return Shown::Words(Class::Track, words.unknown.into());
             }
             (_, None) => return Shown::Nothing,
-            (_, Some(health)) if health != Health::NoLeader && covers(&refusing, time) => {
-                (Class::ProducerWaits, OfPartitions::RefuseWrites)
+            (_, Some(health)) if health != Health::NoLeader && refusing > 0 => {
+                (Class::ProducerWaits, OfPartitions::RefuseWrites(refusing))
             }
             (_, Some(health)) if is_written && health >= Health::IsrReduced => {
                 (Class::Healthy, OfPartitions::AllTakeWrites)

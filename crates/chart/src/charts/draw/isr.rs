@@ -13,6 +13,9 @@ use highwater_sim::ledger::Interval;
 use highwater_words::count;
 use std::cmp::Reverse;
 
+/// In pixels.
+const NEAR: f64 = 30.0;
+
 pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
     let row = Rect { y: rect.bottom() - LANE_TIGHT, height: LANE_TIGHT - 1.0, ..rect };
     let mut whole = rect;
@@ -44,7 +47,8 @@ pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
 
 fn members(frame: &mut Frame, isr: &Isr, row: Rect) {
     let (mut last_tick, mut last_short) = (f64::MIN, f64::MIN);
-    let taken = name_smallest(frame, isr, row).unwrap_or_default();
+    let smallest = name_smallest(frame, isr, row);
+    let taken = smallest.as_ref().map(|it| it.0).unwrap_or_default();
     for (span, index) in frame.thinned(&Vec::from_iter(isr.steps.iter().map(|it| it.0))) {
         let (mut own, words) = (frame.stretch(row, span, 1.0), frame.words);
         let mut within = isr.steps.iter().filter(|it| overlap(it.0, span)).flat_map(|it| &it.1);
@@ -78,11 +82,14 @@ fn members(frame: &mut Frame, isr: &Isr, row: Rect) {
         let sign = (class == Class::BelowMinLabel && own.width < 30.0).then(|| "×".to_owned());
         frame.write_on(class, &texts.iter().cloned().chain(sign).collect::<Vec<_>>(), own);
     }
+    if let Some((place, class, text)) = smallest {
+        frame.text(class, place.x + 3.0, baseline(row), Anchor::Start, text);
+    }
 }
 
 /// The smallest ISR is named first. Where its time is too short for that, its label stands beside
-/// it and says how long it lasted. Returns the place of such a label.
-fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<Rect> {
+/// it and says how long it lasted. Returns such a label.
+fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<(Rect, Class, String)> {
     let known = || isr.steps.iter().filter_map(|(span, members)| Some((*span, members.as_ref()?)));
     let rank =
         |(span, own): &(Interval, &Members)| (own.brokers.len(), Reverse(span.1.since(span.0)));
@@ -98,15 +105,19 @@ fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<Rect> {
         return None;
     }
     let texts = isr.subject.claim(span, OfLog::BriefIsr(smallest.clone()));
-    let (before, after) = (own.x - row.x, row.right() - own.right());
+    // The label keeps clear of the narrow frames next to this one.
+    let frames = known().filter(|it| it.1.is_short()).map(|it| frame.stretch(row, it.0, 1.0));
+    let near = frames.filter(|it| it.x > own.x - NEAR && it.right() < own.right() + NEAR);
+    let (left, right) =
+        near.fold((own.x, own.right()), |all, it| (all.0.min(it.x), all.1.max(it.right())));
+    let (before, after) = (left - row.x, row.right() - right);
     let text = fitting(&texts, class, (row.width / 3.0).max(96.0).min(before.max(after) - 8.0))?;
     let width = class.width_of(text) + 8.0;
-    let x = if after >= width { own.right() + 1.0 } else { own.x - width };
-    frame.text(class, x + 3.0, baseline(row), Anchor::Start, text);
+    let x = if after >= width { right + 1.0 } else { left - width };
     if !smallest.is_short() {
         frame.picture.push(Class::Mixed, Shape::Rect(own));
     }
-    Some(Rect { x, width, ..row })
+    Some((Rect { x, width, ..row }, class, text.to_owned()))
 }
 
 fn label_class(members: &Members) -> Class {

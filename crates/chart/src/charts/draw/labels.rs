@@ -180,13 +180,18 @@ impl Labels {
                 (before, step.bottom() - LINE),
                 (before, above),
                 (after, above),
-                // The line often rises again at once.
-                (after + LINE, step.bottom() - LINE),
-                (after + LINE, step.y - LINE),
             ];
             Vec::from_iter(sides.map(|(x, y)| self.at(x, y, width)))
         };
-        if let Some((text, place)) = self.choose(texts, Class::Caption, &places) {
+        // The line often rises again at once, and the loss has its label there too.
+        let further = |width: f64| {
+            let rows = (0..12).map(|up| step.bottom() - LINE - 6.0 * f64::from(up));
+            let starts = [step.right() + LINE, step.x - width - 1.0, step.right() + 3.0 * LINE];
+            Vec::from_iter(rows.flat_map(|y| starts.map(|x| self.at(x, y, width))))
+        };
+        let found = self.choose(texts, Class::Caption, &places);
+        if let Some((text, place)) = found.or_else(|| self.choose(texts, Class::Caption, &further))
+        {
             self.write(frame, Class::Caption, text, place);
         }
     }

@@ -212,13 +212,16 @@ pub fn of_partitions(case: Case, ids: &[PartitionId], value: &OfPartitions) -> b
             let least = each(case, &|it| can_write(it) && !is_out(it) && !is_stuck(it));
             (least..=each(case, &can_write)).contains(&some)
         }
-        OfPartitions::NoWrites(length) => {
-            let mut outages = ids.iter().flat_map(|id| super::harms::stops(case.of(*id)));
-            let (from, to) = case.span;
+        OfPartitions::NoWrites(some, length) => {
+            let stops = |id: &PartitionId| super::harms::stops(case.of(*id));
+            let (mut outages, (from, to)) = (ids.iter().flat_map(stops), case.span);
+            let stopped =
+                ids.iter().filter(|id| stops(id).iter().any(|it| it.0 < to && from < it.1));
             let is_zoomed = from.0 == case.run.now().0 / 4 || to.0 == case.run.now().0 * 3 / 4;
             outages.any(|it| it.1.since(it.0) == length && (is_zoomed || it.0 < to && from < it.1))
+                && (stopped.clone().count() == some || is_zoomed && stopped.count() < some)
         }
-        OfPartitions::RefuseWrites => case.always(|now| each(now, &refuses) > 0),
+        OfPartitions::RefuseWrites(some) => case.always(|now| each(now, &refuses) == some),
         OfPartitions::AllTakeWrites => case.always(|now| each(now, &|it| !can_write(it)) == 0),
         OfPartitions::Health(health) => case.always(|now| has_health(now, ids, health)),
         OfPartitions::Summary([lost, ..], ref times) => {

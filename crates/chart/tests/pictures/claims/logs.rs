@@ -191,10 +191,16 @@ fn has_members(case: Case, members: &Members) -> bool {
 fn fell(case: Case, Fall { time, from, to, leader, cause }: Fall) -> bool {
     let (before, then) = (case.at(Time(time.0 - 1)), case.at(time));
     let was_out = || !election(then, leader)[1].isr().contains(&leader);
+    let was_down = || {
+        let states = &case.run.history().broker(leader).unwrap().states;
+        let mut downs = states.iter().filter(|it| it.1 == Process::Down && it.0 < time);
+        downs.any(|it| case.at(it.0).leader() == Some(leader))
+    };
     (before.last_mark(), then.last_mark()) == (from, to)
         && to < from
         && match cause {
             FallCause::UncleanElection => then.end(leader) < from && was_out(),
+            FallCause::Restart => then.end(leader) < from && was_down(),
             FallCause::ShorterLog => then.end(leader) < from,
             FallCause::EarlierMark => then.end(leader) >= from,
         }

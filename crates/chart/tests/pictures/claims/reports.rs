@@ -233,4 +233,28 @@ fn a_high_watermark_that_falls_says_why() {
         producer p rate=4/s\nat 3s crash broker 1 for 21s\nat 4s crash broker 3 for 16s\n\
         at 18s crash broker 2\nrun 45s";
     assert_charted(rises_at_once, LAPTOP, &["unclean election"], &[]);
+    let restarted = "brokers 1..3 power.loss.takes=all\ntopic t replicas=[1,2,3]\nproducer p\n\
+        at 0s produce p 10\nat 2s power-loss broker 1 for 2s\nrun 20s";
+    assert_charted(restarted, LAPTOP, &["the leader lost records"], &[]);
+}
+
+#[test]
+fn a_lane_of_several_partitions_says_how_many_of_them_stop() {
+    let (chart, _) = charts(&run(LONG_RUN), LAPTOP);
+    let notes = Vec::from_iter(chart.items.iter().filter_map(|it| it.note.as_deref()));
+    assert!(notes.iter().any(|it| it.contains("1 of 4: no writes for")), "{notes:?}");
+}
+
+#[test]
+fn among_many_faults_at_once_the_cause_has_its_name() {
+    let script = "brokers 1..5\ntopic t replicas=[1,2,3,4,5]\nproducer p rate=2/s\n\
+        at 5s cut brokers 2..3 <-> brokers 4..5\nat 5s cut broker 1 <-> producer p\nrun 50s";
+    assert_charted(script, LAPTOP, &["cut 1↔p"], &[]);
+}
+
+#[test]
+fn a_write_with_acks_0_is_not_called_acknowledged() {
+    let script = "topic t replicas=[1,2]\nproducer p acks=0 rate=2/s\nat 2s pause broker 2\nrun 9s";
+    let svg = picture(script, 5_000, LAPTOP);
+    assert!(svg.contains(" only here<") && !svg.contains("acknowledged"), "{svg}");
 }

@@ -160,3 +160,10 @@ fn slow_links_do_not_excuse_the_wait_for_a_crashed_follower() {
     verdict(&script("at 4s crash broker 3")).says(&["Writes stopped"]).lacks("not interrupted");
     verdict(&script("")).says(&["Writes were not interrupted."]);
 }
+
+#[test]
+fn a_follower_that_is_only_far_away_is_not_blamed() {
+    let script = "link broker 1 <-> brokers 2..3 latency=500ms\ntopic t replicas=[1,2,3]
+        producer p acks=all rate=2/s\nat 1.2s crash broker 1\nrun 20s";
+    ask("why", script).says(&["brokers 2 and 3 to copy a write"]).lacks("still in the ISR");
+}

@@ -122,6 +122,7 @@ impl StoryWriter<'_> {
         let waits_for_self = phase.outage.waiter != Waiter::Partition
             && phase.phase.chain.first().is_some_and(|it| nodes.contains(&it.node));
         let role = group.iter().all(|it| it.role == first.role).then_some(first.role).flatten();
+        let is_faultless = group.iter().all(|it| it.faults().is_empty());
         let text = match (first.rule, phase.wait.as_ref().map(|wait| wait.kind)) {
             (_, Some(WaitKind::EligibleReplica)) if phase.partition() != phase.outage.partition => {
                 t.no_leader_of(who, self.names().partition(phase.partition()))
@@ -151,6 +152,8 @@ impl StoryWriter<'_> {
             (Rule::NewSession | Rule::BrokerSession, _) if timer.is_some() => {
                 t.until_expired(who, whom, &count(nodes.len()))
             }
+            // "Still in the ISR" would blame a follower that has not failed.
+            (Rule::Follower, _) if is_faultless && timer.is_none() => t.waited_for_copy(who, whom),
             (Rule::NewSession | Rule::BrokerSession | Rule::Follower, _) => match role {
                 Some(role) => t.still(who, whom, self.role(role)),
                 None => t.waited_for(who, whom),
