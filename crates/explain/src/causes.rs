@@ -65,16 +65,19 @@ pub enum Role {
 pub struct Inquiry {
     runner: Runner,
     harms: Vec<Harm>,
+    /// Those that the verdict doesn't state, because another one says it all.
+    implied: Vec<Harm>,
     replay: Replay,
 }
 
 impl Inquiry {
     /// Without the `plan`, faults have no lines: see [`Fault::all`].
     pub fn new(plan: Option<&Plan>, run: &Run, verdict: &Assessment) -> Inquiry {
-        let harms: Vec<Harm> = verdict.harms.stated().map(|(_, harm)| harm.clone()).collect();
+        let (harms, implied): (Vec<Harm>, Vec<Harm>) =
+            verdict.harms.iter().cloned().partition(|harm| verdict.harms.is_stated(harm.kind));
         let replay = Replay::new(run, harms.iter().flat_map(longest_outages).collect());
         let lines = plan.map(|plan| &plan.action_lines[..]);
-        Inquiry { runner: Runner::new(run, lines, &harms), harms, replay }
+        Inquiry { runner: Runner::new(run, lines, &harms), harms, implied, replay }
     }
 
     /// Lowers the budget to this many events.
@@ -96,10 +99,16 @@ impl Inquiry {
 
     /// Runs the trials, with a pause after each moment of work.
     pub async fn causes(self) -> Causes {
-        let Inquiry { mut runner, harms, replay } = self;
+        let Inquiry { mut runner, harms, implied, replay } = self;
         let Some(worst) = harms.first() else { return Causes::default() };
         runner.run_ahead(&[first_trials(&runner), first_seeds(&runner, worst)].concat());
-        let found = find(&mut runner, &harms).await;
+        let mut found = find(&mut runner, &harms).await;
+        let (trials, all) = (first_trials(&runner), [&harms[..], &implied].concat());
+        for fault in found.bystanders.clone() {
+            if runner.harms(&trials[fault]).await.is_some_and(|without| is_worse(&without, &all)) {
+                found.bystanders.remove(&fault);
+            }
+        }
         let mut causes = Causes {
             found,
             outages: replay.phases().await,
@@ -127,6 +136,12 @@ pub(crate) fn longest_outages(harm: &Harm) -> Vec<Outage> {
 
 pub(crate) fn amount(harms: &[Harm], kind: Kind) -> u64 {
     harms.iter().find(|harm| harm.kind == kind).map_or(0, Harm::amount)
+}
+
+/// Whether a trial has a new kind of harm, or half as much again of one. The line that it lacks
+/// is then a remedy, such as a setting that ends an outage.
+fn is_worse(trial: &[Harm], harms: &[Harm]) -> bool {
+    trial.iter().any(|harm| 2 * harm.amount() > 3 * amount(harms, harm.kind))
 }
 
 /// Turns the fixes on in the order of their releases. A later one can hide the bug too.

@@ -91,7 +91,6 @@ pub async fn find(runner: &mut Runner, harms: &[Harm]) -> Found {
     }
     let untried: Faults = (0..count).filter(|fault| without[*fault].is_none()).collect();
     let mut bystanders: Faults = &(0..count).collect() - &untried;
-    bystanders.retain(|fault| !without[*fault].iter().any(|trial| is_worse(trial, harms)));
     let mut causes = Vec::new();
     for harm in harms {
         let episodes = Episode::all(harm);
@@ -128,13 +127,6 @@ pub async fn find(runner: &mut Runner, harms: &[Harm]) -> Found {
         causes.push(cause);
     }
     Found { causes, bystanders, untried }
-}
-
-/// Whether a trial has a new kind of harm, or half as much again of one. The line that it lacks
-/// is then a remedy, such as a setting that ends an outage.
-fn is_worse(trial: &[Harm], harms: &[Harm]) -> bool {
-    let before = |kind| harms.iter().find(|harm| harm.kind == kind).map_or(0, Harm::amount);
-    trial.iter().any(|harm| 2 * harm.amount() > 3 * before(harm.kind))
 }
 
 struct Tested {

@@ -56,6 +56,18 @@ fn a_cut_to_a_broker_without_a_replica_plays_no_part() {
 }
 
 #[test]
+fn a_harmless_crash_plays_no_part_beside_a_loss_with_an_outage() {
+    let script = "brokers 1..4
+        topic orders replicas=[1,2,3]
+        producer web acks=1 rate=20/s
+        at 2s crash broker 4 for 3s
+        at 10s pause brokers 2..3 for 3s
+        at 12s crash broker 1
+        run 30s";
+    ask("why --all", script).says(&["no smaller without line 4."]);
+}
+
+#[test]
 fn a_setting_that_ends_an_outage_plays_a_part_and_has_its_step() {
     let script = "topic t replicas=[1,2,3] min.insync.replicas=2
         producer p rate=2/s
