@@ -36,6 +36,8 @@ pub enum OfPartitions {
         brokers: Vec<NodeId>,
         standing: Standing,
         alike: usize,
+        /// How many of them aren't in the ISR, for whatever reason.
+        outside: usize,
         all: usize,
     },
     /// How many of them take writes.
@@ -106,8 +108,8 @@ impl OfPartitions {
             // A lane's title says what it counts.
             Self::Led(_, led) if with.span.0 < with.span.1 => count(led).into(),
             Self::Led(_, led) => flow.leads(&count(led)).into(),
-            Self::Cell { standing, alike, all, .. } => {
-                cell(standing, [alike, all, ids.len()], with)
+            Self::Cell { standing, alike, outside, all, .. } => {
+                cell(standing, [alike, outside, all, ids.len()], with)
             }
             Self::TakeWrites(some) => {
                 let (some, all) = (&count(some), &count(ids.len()));
@@ -155,7 +157,8 @@ fn of_some(state: Wordings, some: usize, all: usize, with: &Phrasing) -> Wording
     state.reworded(&|text| says(with.chart, &share, text))
 }
 
-fn cell(standing: Standing, [alike, all, partitions]: [usize; 3], with: &Phrasing) -> Wordings {
+fn cell(standing: Standing, counts: [usize; 4], with: &Phrasing) -> Wordings {
+    let [alike, outside, all, partitions] = counts;
     let flow = with.flow;
     let word = match standing {
         Standing::LeaderAway | Standing::Leader => flow.the_leader.into(),
@@ -172,16 +175,19 @@ fn cell(standing: Standing, [alike, all, partitions]: [usize; 3], with: &Phrasin
     };
     let [some, others, every] = [alike, all - alike, all].map(count);
     let counted = |figure: &str| word.reworded(&|text| format!("{text} ×{figure}"));
+    let briefly = if (Standing::Eligible..=Standing::Out).contains(&standing) && outside > 0 {
+        flow.cell_out_wordings().reworded(&|text| format!("{text} ×{}", count(outside)))
+    } else {
+        Wordings::default()
+    };
+    let short = counted(&some).or(briefly).or(format!("×{some}"));
     match standing {
         Standing::Leader | Standing::LeaderAway if alike < all => {
             flow.leads_and_follows_wordings(&some, &others, &every)
         }
-        _ if alike < all => {
-            let share = with.chart.isr_value(&some, &every);
-            counted(&share).or(counted(&some)).or(format!("×{some}"))
-        }
+        _ if alike < all => counted(&with.chart.isr_value(&some, &every)).or(short),
         // The word alone would speak for all of the column.
-        _ if alike < partitions => counted(&some).or(format!("×{some}")),
+        _ if alike < partitions => short,
         _ if all > 1 => counted(&some).or(word),
         _ => word,
     }

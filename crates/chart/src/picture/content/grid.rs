@@ -161,7 +161,7 @@ impl Instant<'_> {
         partitions: &[(PartitionId, &PartitionRegistration)],
         brokers: &[NodeId],
     ) -> Option<Cell> {
-        let mut replicas = Vec::new();
+        let (mut replicas, mut outside) = (Vec::new(), 0);
         for (id, own) in partitions {
             let removed = own.elr.iter().filter(|it| !own.replicas.contains(it));
             for broker in own.replicas.iter().chain(removed).filter(|it| brokers.contains(it)) {
@@ -185,6 +185,7 @@ impl Instant<'_> {
                     _ => Standing::InSync,
                 };
                 replicas.push((standing, (*id, *broker, role)));
+                outside += usize::from(!own.isr.contains(broker));
             }
         }
         let (standing, example) = *replicas.iter().min_by_key(|own| own.0)?;
@@ -198,8 +199,8 @@ impl Instant<'_> {
             _ => State::Down,
         };
         let alike = replicas.iter().filter(|own| own.0 == standing).count();
-        let value =
-            OfPartitions::Cell { brokers: brokers.to_vec(), standing, alike, all: replicas.len() };
+        let (brokers, all) = (brokers.to_vec(), replicas.len());
+        let value = OfPartitions::Cell { brokers, standing, alike, outside, all };
         let ids = Vec::from_iter(partitions.iter().map(|own| own.0));
         Some(Cell { look, text: self.figure(Tone::Muted, value.of(&ids)), example })
     }

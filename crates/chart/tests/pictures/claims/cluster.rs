@@ -186,7 +186,7 @@ pub fn of_partitions(case: Case, ids: &[PartitionId], value: &OfPartitions) -> b
         OfPartitions::Led(ref brokers, led) => case.always(|now| {
             each(now, &|it| it.leader().is_some_and(|id| brokers.contains(&id))) == led
         }),
-        OfPartitions::Cell { ref brokers, standing, alike, all } => {
+        OfPartitions::Cell { ref brokers, standing, alike, outside, all } => {
             let has = |it: Case, id| {
                 it.state().is_some_and(|it| it.replicas.contains(&id) || it.elr.contains(&id))
             };
@@ -201,6 +201,7 @@ pub fn of_partitions(case: Case, ids: &[PartitionId], value: &OfPartitions) -> b
             let leads = matches!(standing, Standing::Leader | Standing::LeaderAway);
             let leading = count(&|it, id| it.leader() == Some(id));
             count(&|_, _| true) == all
+                && count(&|it, id| !it.isr().contains(&id)) == outside
                 && standing_so >= alike
                 && (!leads || brokers.len() > 1 || leading == alike)
         }
