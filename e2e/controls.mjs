@@ -64,6 +64,7 @@ export const ui = {
   revert: by("revert"),
   everyStep: by("every-step"),
   related: by("related"),
+  suggestion: (id) => `${by(id)}:visible`,
   /** A word of the verdict that has a meaning, and a setting there with its values. */
   term: (word) => `${by("reason")} .term button:text-is("${word}")`,
   termInCharts: `${by("charts")} .term`,

@@ -30,7 +30,7 @@ test("a setting is changed where the verdict names it", async ({ page, url }) =>
   await open(page, url + link(PHASES));
   await use(page, ui.settingInReason("min.insync.replicas")).click();
   await use(page, ui.entry("Value1")).click();
-  await page.locator(".verdict .sentence", { hasNotText: "26.3 s" }).waitFor();
+  await page.locator(`${by("reason")}:not(.outdated)`, { hasNotText: "min.insync.replicas" }).waitFor();
   assert.match(await script(page), /min\.insync\.replicas=1\n/);
 });
 
@@ -57,3 +57,13 @@ for (const [width, height] of [[1366, 768], [390, 844]]) {
     await page.waitForSelector(ui.zoomFailures);
   });
 }
+
+test("a suggestion on a phone plays, and rests at what it promised", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await open(page, url);
+  await use(page, ui.tab("story")).click();
+  await use(page, ui.suggestion("RefuseWrites")).click();
+  await page.locator(`${by("flow")} text`, { hasText: "NOT_ENOUGH_" }).waitFor();
+  await page.waitForSelector(`${ui.play}[data-playing="false"]`);
+});

@@ -2,7 +2,7 @@
 //! It begins once the cluster is in sight, and never for a reader who prefers less motion.
 
 use super::State;
-use crate::msg::{Control, FlowShown, SPEED_ONE, SPEEDS, Tab};
+use crate::msg::{Control, FlowShown, SPEED_ONE, SPEEDS};
 use highwater_chart::Promise;
 use highwater_protocol::{Micros, Time};
 use highwater_sim::ActionKind;
@@ -60,7 +60,7 @@ impl State {
     /// names its promise goes there.
     pub(super) fn watch_for(&mut self, promise: Promise, from: Time) {
         // A phone shows the suggestions in place of the picture, which comes back with the click.
-        let is_hidden = self.flow == FlowShown::No && self.tab == Tab::Charts;
+        let is_hidden = self.flow == FlowShown::No && !self.tab.has_pane();
         match if is_hidden { self.watching.last_shown } else { self.flow } {
             FlowShown::Moving => self.watch(Some(from), Time::NEVER),
             FlowShown::Still if promise != Promise::Consequence => {}

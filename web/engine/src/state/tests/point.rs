@@ -2,7 +2,7 @@
 
 use super::reader::{Reader, outline, rows};
 use crate::engine::first_preset;
-use crate::msg::{FlowShown, Msg};
+use crate::msg::{FlowShown, Msg, Tab};
 use crate::view::{ChartPoint, MenuOf, Query, View};
 use highwater_protocol::Time;
 
@@ -61,6 +61,7 @@ fn playing_hurries_through_waits_and_rests_at_what_was_promised() {
 fn a_suggestion_plays_when_the_picture_comes_back_into_sight() {
     for shown in [FlowShown::Moving, FlowShown::Still] {
         let mut reader = watching(shown);
+        reader.send(Msg::Tab(Tab::Flow));
         reader.send(Msg::ShowFlow(FlowShown::No));
         reader.suggest(0);
         reader.send(Msg::ShowFlow(shown));
