@@ -41,7 +41,7 @@ pub fn VerdictPanel() -> Html {
                     { second }
                 </p>
             }
-            <div class="next">{ next(&ui, &verdict.next, x) }</div>
+            <div class="next" tabindex="-1">{ next(&ui, &verdict.next, x) }</div>
             if let Some(why) = &verdict.no_effect {
                 <p class={if is_replaced { "second" } else { "remarks" }} role="status"
                     data-testid="no-effect">{ why }</p>
@@ -111,16 +111,22 @@ pub fn button(class: &'static str, id: &str, words: &str, onclick: Callback<Mous
 /// For a button that gives way to another one: the focus stays near, and the second half of a
 /// double click doesn't count.
 pub fn once(ui: &Ui, msg: Msg) -> Callback<MouseEvent> {
+    once_with_focus(ui, msg, "#cluster")
+}
+
+fn once_with_focus(ui: &Ui, msg: Msg, focused: &'static str) -> Callback<MouseEvent> {
     ui.maybe(move |event: MouseEvent| {
         (event.detail() < 2).then(|| {
-            dom::focus("#cluster");
+            dom::focus(focused);
             msg.clone()
         })
     })
 }
 
 fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
-    let primary = |id, words: &str, msg| button("primary", id, words, once(ui, msg));
+    // Tab then leads to the next button, past the terms of the reason.
+    let once = |msg| once_with_focus(ui, msg, ".verdict .next");
+    let primary = |id, words: &str, msg| button("primary", id, words, once(msg));
     let why = |words| button("", "why-worst", words, ui.say(Msg::WhyWorst));
     match next {
         Next::Nothing => Html::default(),
@@ -135,7 +141,7 @@ fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
             primary("cure", &words, Msg::Try(fix.harm, fix.script.clone()))
         }
         Next::Decide { back, keep } => Html::from_iter([
-            button("link", "revert", back, once(ui, Msg::Revert)),
+            button("link", "revert", back, once(Msg::Revert)),
             primary("unpin", keep, Msg::Pin(false)),
         ]),
     }
