@@ -104,7 +104,7 @@ async function tourOfExamples(page, look) {
   await tab(page, "events");
   await use(page, ui.filter).selectOption("all");
   await look("events", by("why"));
-  await seek(page, 12_000);
+  await seek(page, 15_000);
   await tab(page, "logs");
   await look("lost records", `${by("stage")} .cells`, /\d lost/);
   await reach(page, ui.details);
