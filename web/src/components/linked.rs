@@ -37,13 +37,9 @@ impl<'a> Linker<'a> {
                 continue;
             }
             while let Some((range, link)) = self.first_link(rest) {
-                // A line can break at a button, so that takes its value and punctuation along.
+                // A line can break at a button, so that takes its punctuation along.
                 let start = rest[..range.start].trim_end_matches(['(', '（']).len();
-                let value = rest[range.end..].strip_prefix('=');
-                let after = value.map_or(&rest[range.end..], |value| {
-                    value.trim_start_matches(|c: char| c.is_ascii_alphanumeric())
-                });
-                let after = after.trim_start_matches(|c| ").,:;），。：；".contains(c));
+                let after = rest[range.end..].trim_start_matches(|c| ").,:;），。：；".contains(c));
                 let end = rest.len() - after.len();
                 parts.push(html! { rest[..start].to_owned() });
                 parts.push(html! {
@@ -64,7 +60,7 @@ impl<'a> Linker<'a> {
         let settings = self
             .settings
             .iter()
-            .filter_map(|key| Some((find_word(text, key)?, Link::Setting(key))));
+            .filter_map(|key| Some((find_setting(text, key)?, Link::Setting(key))));
         let terms = self.terms.iter().filter_map(|term| {
             let range =
                 term.spellings(self.ui.lang).iter().find_map(|word| find_word(text, word))?;
@@ -96,4 +92,12 @@ impl<'a> Linker<'a> {
             }
         }
     }
+}
+
+/// Where a setting stands, with its value if that follows as in `acks=all`.
+fn find_setting(text: &str, key: &str) -> Option<Range<usize>> {
+    let name = find_word(text, key)?;
+    let Some(value) = text[name.end..].strip_prefix('=') else { return Some(name) };
+    let after = value.trim_start_matches(|c: char| c.is_ascii_alphanumeric());
+    Some(name.start..text.len() - after.len())
 }
