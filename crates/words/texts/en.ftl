@@ -3672,7 +3672,7 @@ chart-falls-unaware = falls to { $offset }, the last that { $broker } knew as fo
 chart-falls-shorter = falls to { $offset }: { $broker } leads, and lacks the rest
     .short = falls: the leader lacks records
 # $offset, $broker
-chart-falls-restarted = falls to { $offset }: { $broker } restarted without the rest
+chart-falls-restarted = falls to { $offset }: { $broker } restarted with a shorter log
     .short = falls: the leader lost records
 # $offset, $broker
 chart-falls-unclean = falls to { $offset }: unclean election of { $broker }
@@ -4353,7 +4353,7 @@ flow-may-not-lead = out of sync: may not lead
 flow-awaited-leader = may lead once it is back
     .short = awaited
 flow-elected-behind = was { $count } behind when elected
-    .short = elected { $count } behind
+    .short = was { $count } behind
 flow-not-committed = { $count } not yet committed
     .short = { $count } uncommitted
 flow-over = earlier: { $harm }
