@@ -142,11 +142,8 @@ impl Account {
         let consumers = history.consumers.iter().zip(&schedule.consumers).enumerate();
         for (index, (consumer, _)) in consumers.filter(|(_, (_, spec))| spec.group().is_none()) {
             consumer.positions.iter().for_each(|(id, _)| readers[usize::from(id.0)].push(index));
-            for (id, _) in &ledger.consumers[index].missed {
-                let each = run.missed_offsets(index, *id).into_iter();
-                partitions[usize::from(id.0)].missed.extend(each.map(|(time, from, to)| {
-                    Records::at(time, to.abs_diff(from), Some((from, to)))
-                }));
+            for (id, count) in &ledger.consumers[index].missed {
+                partitions[usize::from(id.0)].missed.extend(missed(run, index, *id, *count));
             }
         }
         for of in &ledger.partitions {
@@ -285,6 +282,16 @@ impl Records {
         self.written = (self.written.0.min(other.written.0), self.written.1.max(other.written.1));
         self.until = self.until.max(other.until);
     }
+}
+
+/// Where a consumer went past `count` records. Markers of transactions have offsets there too.
+fn missed(run: &Run, consumer: usize, id: PartitionId, mut count: u64) -> Vec<Records> {
+    let each = run.missed_offsets(consumer, id).into_iter().map(|(time, from, to)| {
+        let records = to.abs_diff(from).min(count);
+        count -= records;
+        Records::at(time, records, Some((from, to)))
+    });
+    each.filter(|records| records.count > 0).collect()
 }
 
 /// Puts together what one failure took: the ledger may list it batch by batch.

@@ -1,39 +1,60 @@
 //! Two leaders at once: when a broker had been replaced, and didn't know.
 
 use super::PartitionAccount;
-use highwater_protocol::Event;
-use highwater_sim::ledger::DELAY;
-use highwater_sim::{Process, Run, TraceEvent};
+use highwater_protocol::{Event, NodeId, Time};
+use highwater_sim::ledger::{DELAY, Interval};
+use highwater_sim::{History, PartitionHistory, Process, Run, TraceEvent};
+
+/// A broker that ran when the controller took a partition from it.
+struct Replaced {
+    broker: NodeId,
+    /// When its process was down last.
+    started: Time,
+    /// Until it heard of that, or went down.
+    unaware: Interval,
+    /// A broker may never have heard of its election either.
+    has_led: bool,
+}
 
 pub(super) fn enter(run: &Run, all: &mut [PartitionAccount]) {
     let history = run.history();
-    for (partition, own) in history.partitions.iter().zip(&mut *all) {
-        for pair in partition.changes.windows(2) {
-            let (time, [old, new]) = (pair[1].0, [0, 1].map(|i| pair[i].2.registration.leader));
-            let Some(broker) = old.filter(|_| old != new).and_then(|id| history.broker(id)) else {
-                continue;
-            };
-            let (past, later) =
-                broker.states.split_at(broker.states.partition_point(|it| it.0 <= time));
-            if past.last().is_none_or(|it| matches!(it.1, Process::Running | Process::Paused)) {
-                let end =
-                    later.iter().find(|it| it.1 == Process::Down).map_or(history.now, |it| it.0);
-                own.deposed.push((broker.broker, (time, end)));
-            }
-        }
-    }
+    let mut found = Vec::from_iter(history.partitions.iter().map(|own| replaced(history, own)));
     for (_, fact) in &run.trace().facts {
-        let TraceEvent::Node(
-            Event::BecameLeader { partition, .. } | Event::BecameFollower { partition, .. },
-        ) = fact.event
-        else {
-            continue;
+        let (partition, leads) = match fact.event {
+            TraceEvent::Node(Event::BecameLeader { partition, .. }) => (partition, true),
+            TraceEvent::Node(Event::BecameFollower { partition, .. }) => (partition, false),
+            _ => continue,
         };
-        for (broker, (from, to)) in &mut all[usize::from(partition.0)].deposed {
-            if *broker == fact.node && *from <= fact.time {
-                *to = fact.time.min(*to);
+        for own in found[usize::from(partition.0)].iter_mut().filter(|it| it.broker == fact.node) {
+            if own.unaware.0 <= fact.time {
+                own.unaware.1 = own.unaware.1.min(fact.time);
+            } else if own.started <= fact.time {
+                own.has_led = leads;
             }
         }
     }
-    all.iter_mut().for_each(|own| own.deposed.retain(|(_, (from, to))| to.since(*from) > DELAY));
+    for (account, each) in all.iter_mut().zip(found) {
+        let lasting =
+            each.iter().filter(|it| it.has_led && it.unaware.1.since(it.unaware.0) > DELAY);
+        account.deposed = lasting.map(|it| (it.broker, it.unaware)).collect();
+    }
+}
+
+fn replaced(history: &History, partition: &PartitionHistory) -> Vec<Replaced> {
+    let each = partition.changes.windows(2).filter_map(|pair| {
+        let (time, [old, new]) = (pair[1].0, [0, 1].map(|i| pair[i].2.registration.leader));
+        let broker = history.broker(old.filter(|_| old != new)?)?;
+        let (past, later) =
+            broker.states.split_at(broker.states.partition_point(|it| it.0 <= time));
+        let runs = past.last().is_none_or(|it| matches!(it.1, Process::Running | Process::Paused));
+        let started = past.iter().rfind(|it| it.1 == Process::Down).map_or(Time::ZERO, |it| it.0);
+        let end = later.iter().find(|it| it.1 == Process::Down).map_or(history.now, |it| it.0);
+        runs.then_some(Replaced {
+            broker: broker.broker,
+            started,
+            unaware: (time, end),
+            has_led: false,
+        })
+    });
+    each.collect()
 }

@@ -10,6 +10,8 @@ pub(crate) struct Outages {
     /// When any client had one; ascending and apart.
     pub any: Vec<Interval>,
     pub bands: Vec<Outage>,
+    each: Vec<(Interval, usize)>,
+    clients: usize,
 }
 
 /// Producers are named by their index. So are readers, with the groups after the consumers.
@@ -33,9 +35,23 @@ impl Outages {
         let each = Vec::from_iter(each);
         Outages {
             any: merged(each.iter().map(|own| own.0).collect()),
-            bands: bands(each, clients.len()),
+            bands: bands(each.clone(), clients.len()),
+            each,
+            clients: clients.len(),
         }
     }
+
+    /// Who was out during the outage of a client, as in [`Outage::only`].
+    pub fn out_with(&self, client: usize, outage: Interval) -> Vec<usize> {
+        out_with((outage, client), &self.each, self.clients)
+    }
+}
+
+fn out_with(own: (Interval, usize), each: &[(Interval, usize)], clients: usize) -> Vec<usize> {
+    let ((from, to), client) = own;
+    let covering = each.iter().filter(|it| it.0.0 <= from + DELAY && to <= it.0.1 + DELAY);
+    let all = order::distinct(covering.map(|it| it.1).chain([client]));
+    if all.len() < clients { all } else { Vec::new() }
 }
 
 /// Of outages that overlap, the longest has the band. There are so many `clients` in all.
@@ -52,12 +68,7 @@ pub(crate) fn bands(mut each: Vec<(Interval, usize)>, clients: usize) -> Vec<Out
             if all[first..].iter().any(|it: &Outage| it.interval.0 < to && from < it.interval.1) {
                 continue;
             }
-            let covering =
-                together.iter().filter(|own| own.0.0 <= from + DELAY && to <= own.0.1 + DELAY);
-            let mut only = order::distinct(covering.map(|own| own.1));
-            if only.len() == clients {
-                only.clear();
-            }
+            let only = out_with(((from, to), client), together, clients);
             all.push(Outage { interval: (from, to), client, only });
         }
     }

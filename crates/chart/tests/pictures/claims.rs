@@ -239,6 +239,12 @@ fn the_labels_of_the_examples_are_true() {
     check(examples.chain(reports::ALL).map(|(name, script)| (name.into(), script.into())));
 }
 
+/// Seeds that once had a false label.
+const FOUND: [u64; 12] = [
+    770_031, 770_039, 770_101, 770_128, 770_134, 770_183, 770_197, 770_205, 770_216, 770_291,
+    880_198, 880_329,
+];
+
 /// `HIGHWATER_SEEDS=1000..2000` tries others.
 #[test]
 fn the_labels_of_random_scripts_are_true() {
@@ -246,7 +252,7 @@ fn the_labels_of_random_scripts_are_true() {
         let (from, to) = text.split_once("..")?;
         Some(from.parse().ok()?..to.parse().ok()?)
     });
-    let seeds = asked.unwrap_or(0..u64::from(highwater_testing::cases(140)));
+    let seeds = asked.unwrap_or(0..u64::from(highwater_testing::cases(140))).chain(FOUND);
     let makers = [
         scripts::script,
         scripts::with_group,

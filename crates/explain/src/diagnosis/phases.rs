@@ -161,7 +161,10 @@ fn holdup(obstacle: &Obstacle, phase: &ClientPhase) -> Option<Holdup> {
     let states = phase.states();
     let has_state = |kinds: &[WaitKind]| states.iter().any(|it| kinds.contains(&it.kind));
     let followers = phase.find(&[WaitKind::Followers, WaitKind::RecentFollowers]);
-    let destination = phase.find(&[WaitKind::Response]).and_then(|wait| wait.peer());
+    // Further down the chain, it is a broker that waits for a response.
+    let client = phase.phase.chain.first().map(|wait| wait.node);
+    let response = phase.find(&[WaitKind::Response]).filter(|wait| Some(wait.node) == client);
+    let destination = response.and_then(|wait| wait.peer());
     let nodes = obstacle.nodes.clone();
     Some(match (obstacle.rule, wait.kind) {
         (_, WaitKind::InternalTopic) => Holdup::NoCoordinator,

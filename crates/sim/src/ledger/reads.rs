@@ -289,10 +289,19 @@ fn missed(
     partition: &PartitionHistory,
     positions: &Series,
 ) -> Vec<(Time, Offset, Offset)> {
-    let mut missed = Vec::new();
+    let (mut missed, mut known) = (Vec::new(), ValueRuns::default());
     let committed = partition.high_watermark.last().unwrap_or(0);
     let mut note = |time: Time, from: Offset, to: Offset| {
-        missed.extend(Some((time, from, to.min(committed))).filter(|(_, from, to)| from < to));
+        let to = to.min(committed);
+        if to <= from {
+            return;
+        }
+        // Two elections can make it pass the same offsets.
+        let new = ValueRuns::of(from.unsigned_abs(), to.abs_diff(from)).without(&known);
+        for (first, count) in new.to_runs() {
+            missed.push((time, first as Offset, (first + count) as Offset));
+        }
+        known.add(&new);
     };
     let own = trace.facts.iter().filter(|(_, fact)| fact.node == node);
     let resets = own.filter_map(|(_, fact)| match fact.event {

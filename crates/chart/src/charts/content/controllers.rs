@@ -7,7 +7,7 @@ use crate::options::PanelKind;
 use crate::shapes::Class;
 use crate::words::listed;
 use highwater_protocol::{NodeId, Time};
-use highwater_sim::{Action, ActionKind};
+use highwater_sim::{Action, ActionKind, Process};
 
 /// `None` if one is active all the time.
 pub(super) fn lane(frame: &Frame) -> Option<Lane> {
@@ -44,19 +44,24 @@ fn states(frame: &Frame) -> Vec<(Time, Option<NodeId>, i32)> {
         return history.controllers.clone();
     }
     let own = schedule.node_id(schedule.controller);
-    let change = |(time, index, _): &(Time, u32, _)| {
-        let action = schedule.actions[*index as usize].action.with_controller(own);
-        match (action.node().filter(|node| *node == own).map(|_| action.kind())?, action) {
-            (ActionKind::Crash | ActionKind::Stop | ActionKind::Pause, _) => Some((*time, None, 0)),
-            (_, Action::Resume(_)) => Some((*time, Some(own), 0)),
-            (_, Action::Start(_)) => {
-                Some((schedule.environment.ready_at(own, *time), Some(own), 0))
-            }
-            _ => None,
+    let (mut states, mut process) = (vec![(Time::ZERO, Some(own), 0)], Process::Running);
+    for &(time, index, _) in &history.actions {
+        let action = schedule.actions[index as usize].action.with_controller(own);
+        if action.node() != Some(own) {
+            continue;
         }
-    };
-    [(Time::ZERO, Some(own), 0)]
-        .into_iter()
-        .chain(history.actions.iter().filter_map(change))
-        .collect()
+        // Other actions have no effect, such as the end of a pause after a crash.
+        let since;
+        (process, since) = match (process, action.kind(), action) {
+            (_, ActionKind::Crash | ActionKind::Stop, _) => (Process::Down, time),
+            (Process::Running, ActionKind::Pause, _) => (Process::Paused, time),
+            (Process::Paused, _, Action::Resume(_)) => (Process::Running, time),
+            (Process::Down, _, Action::Start(_)) => {
+                (Process::Running, schedule.environment.ready_at(own, time))
+            }
+            _ => continue,
+        };
+        states.push((since, Some(own).filter(|_| process == Process::Running), 0));
+    }
+    states
 }

@@ -21,7 +21,14 @@ pub(super) fn add_point(plot: &mut Plot, own: &PartitionAccount, point: &Point) 
     all.retain(|it| it.interval.0 <= subject.window.1 && subject.window.0 < it.interval.1);
     order::sort_by_key(&mut all, |it| Reverse(it.interval.1.since(it.interval.0)));
     for (index, Outage { interval: span, client, .. }) in all.iter().cloned().enumerate() {
-        let clients = clients_out(own, kind, span);
+        let clients = match kind {
+            Kind::Writes => own.no_writes.out_with(client, span),
+            Kind::Reads => own.no_reads.out_with(client, span),
+            Kind::Idle => {
+                own.no_reads.out_with(subject.names.schedule.consumers.len() + client, span)
+            }
+            _ => Vec::new(),
+        };
         let phases = phases(&subject, Waiter::of(kind, client as u16), span);
         let verdict = |clients, band| {
             let amount = point.amount(within, band);
@@ -39,17 +46,6 @@ pub(super) fn add_point(plot: &mut Plot, own: &PartitionAccount, point: &Point) 
         };
         plot.gaps.push(Gap { span, texts, is_point: index == 0, phases });
     }
-}
-
-/// Who was out during a band of this kind, unless everybody was.
-fn clients_out(own: &PartitionAccount, kind: Kind, span: Interval) -> Vec<usize> {
-    let outages = match kind {
-        Kind::Writes => &own.no_writes,
-        Kind::Reads | Kind::Idle => &own.no_reads,
-        _ => return Vec::new(),
-    };
-    let band = outages.bands.iter().find(|band| overlap(band.interval, span));
-    band.map(|band| band.only.clone()).unwrap_or_default()
 }
 
 fn phases(subject: &Subject, waiter: Option<Waiter>, span: Interval) -> Vec<Phase> {

@@ -123,14 +123,11 @@ impl Instant<'_> {
     fn skipped(&self, reader: &Reader) -> Option<(Vec<Range<Offset>>, State, Note)> {
         let time = self.now.time;
         let Some(group) = reader.group else {
-            let until = |time| {
-                joined(
-                    reader.missed.iter().filter(|it| it.0 <= time).map(|it| it.1..it.2).collect(),
-                )
-            };
-            let (past, rank) =
-                (until(time), self.rank_of(Kind::Missed, size(&until(self.run.now()))));
-            let missed = OfReader::Missed(Some(size(&past)).filter(|it| *it > 0)?);
+            let past = reader.missed.iter().filter(|it| it.0 <= time);
+            let past = joined(past.map(|it| it.1..it.2).collect());
+            let rank = self.rank_of(Kind::Missed, reader.missed_records);
+            let records = size(&past).min(reader.missed_records);
+            let missed = OfReader::Missed(Some(records).filter(|it| *it > 0)?);
             return Some((
                 past,
                 State::Skipped,

@@ -27,6 +27,23 @@ pub(super) fn joined(mut all: Vec<Range<Offset>>) -> Vec<Range<Offset>> {
     all
 }
 
+fn without(all: &[Range<Offset>], gone: &Range<Offset>) -> Vec<Range<Offset>> {
+    let around = |own: &Range<Offset>| {
+        [own.start..own.end.min(gone.start), own.start.max(gone.end)..own.end]
+    };
+    joined(all.iter().flat_map(around).collect())
+}
+
+/// The last offsets of a range, from the first of which `holds` is true.
+fn tail_of(range: Range<Offset>, holds: impl Fn(Offset) -> bool) -> Range<Offset> {
+    let (mut low, mut high) = (range.start, range.end);
+    while low < high {
+        let middle = low.midpoint(high);
+        (low, high) = if holds(middle) { (low, middle) } else { (middle + 1, high) };
+    }
+    low..range.end
+}
+
 pub(super) fn size(all: &[Range<Offset>]) -> u64 {
     all.iter().map(|own| own.end.abs_diff(own.start)).sum()
 }
@@ -98,8 +115,8 @@ impl Instant<'_> {
             (it.kind, it.from) == (trips::Kind::Copy, Party::Broker(row.broker))
                 && matches!(it.to, Party::Broker(follower) if self.serves(follower))
         };
-        let carried = trips.iter().filter(is_copy).map(|it| it.offsets.end).max().unwrap_or(0);
-        let alone = joined(all.iter().map(|own| own.start.max(carried)..own.end).collect());
+        let carried = joined(trips.iter().filter(is_copy).map(|it| it.offsets.clone()).collect());
+        let alone = without(&all, &bounds(&carried).unwrap_or_default());
         let value =
             OfReplica::Unreplicated { alone: size(&alone), sent: size(&all) - size(&alone) };
         let tone = if alone.is_empty() { Tone::Accent } else { Tone::Warn };
@@ -169,7 +186,12 @@ impl Instant<'_> {
         let all = batches
             .filter(|batch| !others.clone().any(|other| is_in(other.broker, batch.base_offset)))
             .flat_map(|batch| self.facts.copies.acknowledged(batch, committed, self.now.time));
-        joined(all.map(|own| own.start..own.end.min(end)).collect())
+        let all = joined(all.map(|own| own.start..own.end.min(end)).collect());
+        let agreed = others.flat_map(|other| {
+            let (id, end) = (other.broker, self.end_of(other.broker));
+            all.iter().map(move |own| tail_of(own.start..own.end.min(end), |it| is_in(id, it)))
+        });
+        joined(agreed.collect()).iter().fold(all, |left, agreed| without(&left, agreed))
     }
 
     /// Marks where a follower has other records than the leader, and will keep them.

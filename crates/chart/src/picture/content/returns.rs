@@ -33,9 +33,12 @@ impl Instant<'_> {
         });
         let is_to_mark = !self.run.schedule().features.leader_epoch_cache
             && own.high_watermark.at(Time(time.0.saturating_sub(1))) == Some(from);
+        // A follower that starts anew at the leader's log start drops records from other offsets.
+        let starts_anew = own.log_end_offset.at(Time(time.0.saturating_sub(1))) <= Some(from);
         let how = match () {
             _ if is_unflushed => Removal::Unflushed,
             _ if state.process == Process::Down || state.offline => Removal::GoneFromDisk,
+            _ if starts_anew => return None,
             _ if is_to_mark => Removal::TruncatedToHighWatermark,
             _ => Removal::Truncated,
         };

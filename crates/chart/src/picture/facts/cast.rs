@@ -67,6 +67,8 @@ pub struct Reader {
     pub repeated: Vec<Repeat>,
     /// Without a group: when it went past which offsets.
     pub missed: Vec<(Time, Offset, Offset)>,
+    /// How many of those offsets have records, and no markers of transactions.
+    pub missed_records: u64,
     /// When its coordinator couldn't commit.
     pub stuck: Vec<Interval>,
 }
@@ -237,8 +239,8 @@ fn readers(run: &Run, ledger: &Ledger, only: Option<&PartitionHistory>) -> Vec<R
         let history = group.and_then(|group| run.history().groups.get(usize::from(group.0)));
         let offsets = history.and_then(|it| it.offsets_partition);
         let offsets = ledger.partitions.iter().find(|it| Some(it.partition) == offsets);
-        let has_missed =
-            ledger.consumers.get(usize::from(index)).is_some_and(|it| !it.missed.is_empty());
+        let missed = ledger.consumers.get(usize::from(index)).map_or(&[][..], |it| &it.missed);
+        let missed_records = missed.iter().find(|it| it.0 == id).map(|it| it.1);
         readers.push(Reader {
             group,
             members: vec![index],
@@ -246,7 +248,8 @@ fn readers(run: &Run, ledger: &Ledger, only: Option<&PartitionHistory>) -> Vec<R
             outages: outages.map_or_else(Vec::new, |it| it.of_partition(id).to_vec()),
             skipped: skipped.filter(|it| is_shown(it.offsets.partition)).cloned().collect(),
             repeated: repeated.filter(|it| is_shown(it.offsets.partition)).cloned().collect(),
-            missed: if has_missed { run.missed_offsets(index.into(), id) } else { Vec::new() },
+            missed: missed_records.map_or_else(Vec::new, |_| run.missed_offsets(index.into(), id)),
+            missed_records: missed_records.unwrap_or(0),
             stuck: offsets.map_or_else(Vec::new, |it| it.stuck.clone()),
         });
     }

@@ -156,7 +156,13 @@ pub fn of_partitions(case: Case, ids: &[PartitionId], value: &OfPartitions) -> b
         ids.iter().map(|id| case.of(*id)).filter(|it| it.state().is_some() && holds(*it)).count()
     };
     let existing = each(case, &|_| true);
-    let can_write = |it: Case| it.has_working_leader() && !refuses(it);
+    // With ZooKeeper, a broker can lead before it has finished starting.
+    let leads_early = |it: Case| {
+        it.leader().is_some_and(|id| {
+            it.process(id) == Process::Starting && it.probe(|now| now.acts_as_leader(id, it.id()))
+        })
+    };
+    let can_write = |it: Case| (it.has_working_leader() || leads_early(it)) && !refuses(it);
     match *value {
         OfPartitions::Replicas(all) => {
             each(case, &|it| it.state().unwrap().replicas.len() == all) == existing

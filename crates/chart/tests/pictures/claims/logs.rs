@@ -195,6 +195,7 @@ fn fell(case: Case, Fall { time, from, to, leader, cause }: Fall) -> bool {
         let states = &case.run.history().broker(leader).unwrap().states;
         let mut downs = states.iter().filter(|it| it.1 == Process::Down && it.0 < time);
         downs.any(|it| case.at(it.0).leader() == Some(leader))
+            || election(then, leader)[0].process(leader) == Process::Down
     };
     (before.last_mark(), then.last_mark()) == (from, to)
         && to < from
