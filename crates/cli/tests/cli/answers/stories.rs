@@ -336,3 +336,15 @@ Leader: (highWatermark: 70, endOffset: 95).
     let answer = with_file("why FILE", ("server.log", log), "");
     answer.says(&["are assumed", "other faults may fit"]).lacks("was checked");
 }
+
+#[test]
+fn a_sentence_with_an_aside_after_its_subject_keeps_that_subject() {
+    let script = "kafka 2.5
+        seed 990701
+        brokers 1..2
+        topic t partitions=2 replication.factor=2
+        producer p acks=0 rate=16/s
+        at 5700ms cut broker 2 -> zookeeper for 19374ms
+        run 32s";
+    ask("why", script).says(&["left 2 ISRs. Broker 2, no longer the leader, accepted"]);
+}

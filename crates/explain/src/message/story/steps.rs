@@ -89,7 +89,7 @@ impl Candidate {
     fn predicate(&self) -> Option<&str> {
         let (who, rest) = self.text.split_at_checked(self.who.len())?;
         let is_subject = !who.is_empty() && who.eq_ignore_ascii_case(&self.who);
-        Some(rest.trim_start()).filter(|rest| is_subject && !rest.starts_with('的'))
+        Some(rest.trim_start()).filter(|rest| is_subject && !rest.starts_with(['的', ',']))
     }
 }
 
