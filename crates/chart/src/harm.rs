@@ -24,7 +24,13 @@ pub(crate) struct Point {
 
 impl Point {
     pub fn of(run: &Run, ledger: &Ledger, harms: &Harms) -> Option<Point> {
-        let (harm, figure) = harms.worst(run, ledger)?;
+        let (mut harm, figure) = harms.worst(run, ledger)?;
+        // A producer that the verdict doesn't name can be out in some of its partitions.
+        if let Figure::StoppedSince { producers, .. } = &figure
+            && harm.parts.iter().any(|part| producers.contains(&part.of))
+        {
+            harm.parts.retain(|part| producers.contains(&part.of));
+        }
         let mut shares = BTreeMap::new();
         for part in &harm.parts {
             *shares.entry(part.partition).or_insert(0) += part.amount;

@@ -3,7 +3,7 @@
 mod groups;
 
 pub use groups::GroupReadout;
-pub(crate) use groups::groups_at;
+pub(crate) use groups::{groups_at, total_lag};
 
 use crate::charts::content::segments::{band, first_gain};
 use crate::shapes::Class;

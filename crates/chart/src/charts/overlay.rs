@@ -7,7 +7,7 @@ use crate::look::SMALL;
 use crate::look::text::text_width;
 use crate::names::Names;
 use crate::options::PanelKind;
-use crate::readout::high_watermark;
+use crate::readout::{high_watermark, total_lag};
 use crate::shapes::{Chart, Class, Item, Rect, Shape};
 use crate::terms::Term;
 use highwater_protocol::{PartitionId, Time};
@@ -87,7 +87,7 @@ impl Value {
             Value::Lag(group) => {
                 let own = history.groups.get(*group)?;
                 let first = own.partitions.iter().find(|it| it.committed_at(time).is_some())?;
-                (first.partition, OfGroup::TotalLag(own.lag(history, time)).of(*group))
+                (first.partition, OfGroup::TotalLag(total_lag(history, own, time)?).of(*group))
             }
             Value::Writes(ids, stops) => {
                 // An outage that the run ends in still lasts at its last instant.

@@ -1,8 +1,10 @@
 //! What the picture says of a consumer group at one instant.
 
+use super::high_watermark;
 use crate::names::Names;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time};
+use highwater_sim::history::{GroupHistory, GroupPartition};
 use highwater_sim::{History, Schedule};
 use highwater_words::{Lang, count as thousands};
 
@@ -34,7 +36,7 @@ pub(crate) fn groups_at(history: &History, id: PartitionId, time: Time) -> Vec<G
         Some(GroupReadout {
             group: GroupId(index),
             committed_offset: own.committed_at(time),
-            lag: own.lag(history, time),
+            lag: lag(history, own, time),
             member: owners.last().and_then(|(_, owner)| *owner),
             position: own.position.at(time),
             coordinator: change.and_then(|(.., change)| change.registration.leader),
@@ -42,6 +44,16 @@ pub(crate) fn groups_at(history: &History, id: PartitionId, time: Time) -> Vec<G
         })
     });
     each.collect()
+}
+
+/// From the committed offset to the high watermark that is shown.
+fn lag(history: &History, own: &GroupPartition, time: Time) -> Option<Offset> {
+    Some(high_watermark(history.partition(own.partition)?, time)? - own.committed_at(time)?)
+}
+
+/// In all partitions that have a committed offset.
+pub(crate) fn total_lag(history: &History, group: &GroupHistory, time: Time) -> Option<Offset> {
+    group.partitions.iter().filter_map(|own| lag(history, own, time)).reduce(|sum, next| sum + next)
 }
 
 impl GroupReadout {

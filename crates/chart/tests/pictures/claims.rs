@@ -240,9 +240,9 @@ fn the_labels_of_the_examples_are_true() {
 }
 
 /// Seeds that once had a false label.
-const FOUND: [u64; 12] = [
+const FOUND: [u64; 16] = [
     770_031, 770_039, 770_101, 770_128, 770_134, 770_183, 770_197, 770_205, 770_216, 770_291,
-    880_198, 880_329,
+    880_198, 880_329, 990_067, 990_455, 990_700, 990_953,
 ];
 
 /// `HIGHWATER_SEEDS=1000..2000` tries others.

@@ -158,8 +158,12 @@ impl Diagnosis {
 fn holdup(obstacle: &Obstacle, phase: &ClientPhase) -> Option<Holdup> {
     use WaitKind::{Cut, Down, Paused, PowerOff, RequestsCut, ResponsesCut, Starting};
     let wait = phase.wait.as_ref()?;
-    let states = phase.states();
-    let has_state = |kinds: &[WaitKind]| states.iter().any(|it| kinds.contains(&it.kind));
+    // A chain can also have the faults of clients and of other brokers.
+    let has_state = |kinds: &[WaitKind]| {
+        let states = phase.phase.chain.iter().filter(|it| kinds.contains(&it.kind));
+        let mut nodes = states.flat_map(|it| it.peers.iter().chain([&it.node]));
+        nodes.any(|node| obstacle.nodes.contains(node))
+    };
     let followers = phase.find(&[WaitKind::Followers, WaitKind::RecentFollowers]);
     // Further down the chain, it is a broker that waits for a response.
     let client = phase.phase.chain.first().map(|wait| wait.node);

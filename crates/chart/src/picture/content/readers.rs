@@ -190,15 +190,16 @@ impl Instant<'_> {
     /// lag in all partitions.
     fn work(&self, reader: &Reader, now: &GroupReadout) -> [Option<OfGroup>; 4] {
         let (history, member) = (self.run.history(), self.member_at_work(reader));
-        let read = &history.groups[usize::from(now.group.0)].partitions;
-        let lag =
-            read.iter().filter_map(|own| own.lag(history, self.now.time)).reduce(|a, b| a + b);
-        let lag = lag.filter(|lag| read.len() > 1 && *lag >= 0).map(OfGroup::TotalLag);
+        let group = &history.groups[usize::from(now.group.0)];
+        let lag = crate::readout::total_lag(history, group, self.now.time);
+        let lag = lag.filter(|lag| group.partitions.len() > 1 && *lag >= 0).map(OfGroup::TotalLag);
         let takes = self.run.schedule().consumers[usize::from(member)].config.process_time;
         let takes = (takes.0 > 0).then_some(OfGroup::Takes(member, takes));
         let has_none = |member: &&u16| {
-            let owners =
-                read.iter().map(|own| own.owners.iter().rfind(|it| it.0 <= self.now.time)?.1);
+            let owners = group
+                .partitions
+                .iter()
+                .map(|own| own.owners.iter().rfind(|it| it.0 <= self.now.time)?.1);
             let has_begun =
                 self.run.schedule().consumers[usize::from(**member)].start <= self.now.time;
             has_begun

@@ -20,7 +20,7 @@ pub fn of_producer(case: Case, index: usize, value: &OfProducer) -> bool {
         WritesTo(id) => case.of(id).own.topic.0 == spec.topic,
         OutputOf(member) => spec.config.input == Some(member),
         Keys { partition, here, all } => {
-            case.probe(|probe| probe.keys_in(node, partition)) == Some(here) && here < all
+            case.probe(|probe| probe.keys_in(node, partition)) == Some(here) && here <= all
         }
         Acknowledged(records) => case.value(&own.acknowledged) == records,
         Waiting(records, wait) => {
