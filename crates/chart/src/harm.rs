@@ -25,18 +25,23 @@ pub(crate) struct Point {
 impl Point {
     pub fn of(run: &Run, ledger: &Ledger, harms: &Harms) -> Option<Point> {
         let (mut harm, figure) = harms.worst(run, ledger)?;
-        // A producer that the verdict doesn't name can be out in some of its partitions.
-        if let Figure::StoppedSince { producers, .. } = &figure
-            && harm.parts.iter().any(|part| producers.contains(&part.of))
-        {
-            harm.parts.retain(|part| producers.contains(&part.of));
+        let mut earliest = Time::ZERO;
+        if let Figure::StoppedSince { since, producers } = &figure {
+            // Not earlier outages, nor those of a producer that is out only in some partitions.
+            let is_meant = |part: &Part| {
+                part.when.1 > *since && (producers.is_empty() || producers.contains(&part.of))
+            };
+            if harm.parts.iter().any(is_meant) {
+                harm.parts.retain(is_meant);
+            }
+            earliest = *since;
         }
         let mut shares = BTreeMap::new();
         for part in &harm.parts {
             *shares.entry(part.partition).or_insert(0) += part.amount;
         }
         let worst = shares.into_iter().rev().max_by_key(|it| it.1).and_then(|it| it.0);
-        let onsets = onsets(&harm, run, ledger);
+        let onsets = onsets(&harm, run, ledger).into_iter().map(|it| it.max(earliest)).collect();
         Some(Point { harm, figure, onsets, worst })
     }
 

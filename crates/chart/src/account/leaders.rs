@@ -10,7 +10,7 @@ struct Replaced {
     broker: NodeId,
     /// When its process was down last.
     started: Time,
-    /// Until it heard of that, or went down.
+    /// Until it heard of that, went down, or was no replica any more.
     unaware: Interval,
     /// A broker may never have heard of its election either.
     has_led: bool,
@@ -48,7 +48,10 @@ fn replaced(history: &History, partition: &PartitionHistory) -> Vec<Replaced> {
             broker.states.split_at(broker.states.partition_point(|it| it.0 <= time));
         let runs = past.last().is_none_or(|it| matches!(it.1, Process::Running | Process::Paused));
         let started = past.iter().rfind(|it| it.1 == Process::Down).map_or(Time::ZERO, |it| it.0);
-        let end = later.iter().find(|it| it.1 == Process::Down).map_or(history.now, |it| it.0);
+        let down = later.iter().find(|it| it.1 == Process::Down).map_or(history.now, |it| it.0);
+        let mut changes = partition.changes.iter().skip_while(|it| it.0 < time);
+        let removed = changes.find(|it| !it.2.registration.replicas.contains(&broker.broker));
+        let end = removed.map_or(down, |it| it.0.min(down));
         runs.then_some(Replaced {
             broker: broker.broker,
             started,

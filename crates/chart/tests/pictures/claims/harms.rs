@@ -215,7 +215,8 @@ fn is_held_up(case: Case, waiter: Waiter, holdup: &Holdup) -> bool {
         Holdup::SlowProcessing => {
             case.run.schedule().consumers.iter().any(|it| it.config.process_time.0 > 0)
         }
-        Holdup::TooLarge => has(&[RecordSize, BatchSize]),
+        // After a batch that was too large, the next ones are out of sequence.
+        Holdup::TooLarge => has(&[RecordSize, BatchSize, Sequence]),
         Holdup::TopicDeleted => case.own.deleted_at().is_some_and(|time| time <= case.time),
     }
 }

@@ -190,7 +190,13 @@ fn has_members(case: Case, members: &Members) -> bool {
 
 fn fell(case: Case, Fall { time, from, to, leader, cause }: Fall) -> bool {
     let (before, then) = (case.at(Time(time.0 - 1)), case.at(time));
-    let was_out = || !election(then, leader)[1].isr().contains(&leader);
+    // It can be elected again before it has heard of the first time.
+    let was_out = || {
+        let changes = case.own.changes_until(time).iter().rev();
+        let mut term =
+            changes.take_while(|it| it.2.registration.leader.is_none_or(|id| id == leader));
+        term.any(|it| it.0 > Time::ZERO && !case.at(Time(it.0.0 - 1)).isr().contains(&leader))
+    };
     let was_down = || {
         let states = &case.run.history().broker(leader).unwrap().states;
         let mut downs = states.iter().filter(|it| it.1 == Process::Down && it.0 < time);
