@@ -36,7 +36,10 @@ impl Instant<'_> {
             }
         }
         let other = self.record(in_log_of, offsets.start).filter(|_| !newer.contains(&in_log_of));
-        let is_newer = other.is_none_or(|other| other.leader_epoch < record.leader_epoch);
+        let is_newer = match other {
+            Some(other) => other.leader_epoch < record.leader_epoch,
+            None => self.end_when_elected(leader) <= Some(offsets.start),
+        };
         let value = OfLog::Replaced { offsets: offsets.clone(), in_log_of, is_newer };
         let note = self.note(Rank::Harm, Tone::Ink, value).of(Part::Lost);
         let older = all.iter().map(|own| own.0).filter(|id| !newer.contains(id)).collect();
@@ -47,6 +50,12 @@ impl Instant<'_> {
 
     fn record(&self, broker: NodeId, offset: Offset) -> Option<RecordBatch> {
         self.probe.record(broker, self.facts.partition, offset)
+    }
+
+    fn end_when_elected(&self, leader: NodeId) -> Option<Offset> {
+        let changes = self.history().changes_until(self.now.time).iter().rev();
+        let elected = changes.take_while(|it| it.2.registration.leader == Some(leader)).last()?.0;
+        self.history().replica(leader)?.log_end_offset.at(elected)
     }
 
     /// Where two logs end with different records. A retry can put the same one at its old offset.
