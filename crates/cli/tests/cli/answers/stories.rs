@@ -344,7 +344,12 @@ fn a_sentence_with_an_aside_after_its_subject_keeps_that_subject() {
         brokers 1..2
         topic t partitions=2 replication.factor=2
         producer p acks=0 rate=16/s
+        topic __transaction_state replication.factor=2 min.insync.replicas=1
+        consumer c
+        producer x topic=t transactional.id=x rate=10/s transaction.timeout.ms=3s
+        consumer r topic=t isolation.level=read_committed
         at 5700ms cut broker 2 -> zookeeper for 19374ms
+        at 10528ms crash producer x for 13837ms
         run 32s";
     ask("why", script).says(&["left 2 ISRs. Broker 2, no longer the leader, accepted"]);
 }
