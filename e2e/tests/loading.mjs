@@ -398,6 +398,8 @@ for (const [side, garble] of Object.entries({
     });
     await open(page, `${url}#p:${encodeURIComponent("topic mine\nrun 5s\n")}`);
     await page.evaluate(garble);
+    // A stopped engine answers nothing more, so no click may wait for that.
+    await page.evaluate(holdEngine);
     await find.reportError(page).click();
     assert.match(await find.errorReport(page).inputValue(), /panicked at .*wire\.rs.*same version.*topic mine/s);
     await Promise.all([page.waitForEvent("load"), find.restart(page).click()]);
