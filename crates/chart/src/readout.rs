@@ -93,16 +93,21 @@ pub fn readout(history: &History, partition: PartitionId, time: Time) -> Option<
     })
 }
 
+/// The leader at an instant, and when it was elected.
+pub(crate) fn election(partition: &PartitionHistory, time: Time) -> Option<(NodeId, Time)> {
+    let changes = partition.changes_until(time);
+    let leader = changes.last()?.2.registration.leader?;
+    let led = changes.iter().rev().take_while(|it| it.2.registration.leader == Some(leader));
+    Some((leader, led.last()?.0))
+}
+
 /// No more is committed than a new leader holds, unless it has failed. The history has that only
 /// from when the leader hears of its election.
 pub(crate) fn high_watermark(partition: &PartitionHistory, time: Time) -> Option<Offset> {
     let marks = &partition.high_watermark;
     let (since, mark) = marks.get(marks.count_until(time).checked_sub(1)?);
     let new_leaders_end = || {
-        let changes = partition.changes_until(time);
-        let leader = changes.last()?.2.registration.leader?;
-        let led = changes.iter().rev().take_while(|it| it.2.registration.leader == Some(leader));
-        let elected = led.last().filter(|it| it.0 > since)?.0;
+        let (leader, elected) = election(partition, time).filter(|it| it.1 > since)?;
         let own = partition.replica(leader)?;
         let [first, end] = [elected, time].map(|at| own.states.partition_point(|it| it.0 <= at));
         let states = &own.states[first.saturating_sub(1)..end];

@@ -34,14 +34,13 @@ fn without(all: &[Range<Offset>], gone: &Range<Offset>) -> Vec<Range<Offset>> {
     joined(all.iter().flat_map(around).collect())
 }
 
-/// The last offsets of a range, from the first of which `holds` is true.
-fn tail_of(range: Range<Offset>, holds: impl Fn(Offset) -> bool) -> Range<Offset> {
-    let (mut low, mut high) = (range.start, range.end);
-    while low < high {
-        let middle = low.midpoint(high);
-        (low, high) = if holds(middle) { (low, middle) } else { (middle + 1, high) };
+/// The first offset at which `holds` is true, if it stays so from there on.
+pub(super) fn first(mut offsets: Range<Offset>, holds: &dyn Fn(Offset) -> bool) -> Offset {
+    while !offsets.is_empty() {
+        let middle = offsets.start + (offsets.end - offsets.start) / 2;
+        offsets = if holds(middle) { offsets.start..middle } else { middle + 1..offsets.end };
     }
-    low..range.end
+    offsets.start
 }
 
 pub(super) fn size(all: &[Range<Offset>]) -> u64 {
@@ -189,7 +188,8 @@ impl Instant<'_> {
         let all = joined(all.map(|own| own.start..own.end.min(end)).collect());
         let agreed = others.flat_map(|other| {
             let (id, end) = (other.broker, self.end_of(other.broker));
-            all.iter().map(move |own| tail_of(own.start..own.end.min(end), |it| is_in(id, it)))
+            let shared = all.iter().map(move |own| own.start..own.end.min(end));
+            shared.map(move |own| first(own.clone(), &|offset| is_in(id, offset))..own.end)
         });
         joined(agreed.collect()).iter().fold(all, |left, agreed| without(&left, agreed))
     }

@@ -1,21 +1,14 @@
 //! Records that have taken the offsets of others. Without a mark, the lost ones would seem to be
 //! still there.
 
+use super::records::first;
 use super::{Bracket, Instant, Log, Rank, Replaced, State};
 use crate::claims::OfLog;
 use crate::look::Tone;
 use crate::picture::parts::Part;
+use crate::readout::election;
 use highwater_protocol::{NodeId, Offset, RecordBatch, Time};
 use std::ops::Range;
-
-/// The first offset at which `holds` is true, if it stays so from there on.
-fn first(mut offsets: Range<Offset>, holds: &dyn Fn(Offset) -> bool) -> Offset {
-    while !offsets.is_empty() {
-        let middle = offsets.start + (offsets.end - offsets.start) / 2;
-        offsets = if holds(middle) { offsets.start..middle } else { middle + 1..offsets.end };
-    }
-    offsets.start
-}
 
 impl Instant<'_> {
     pub(super) fn mark_replaced(&self, log: &mut Log) -> Option<()> {
@@ -38,7 +31,7 @@ impl Instant<'_> {
         let other = self.record(in_log_of, offsets.start).filter(|_| !newer.contains(&in_log_of));
         let is_newer = match other {
             Some(other) => other.leader_epoch < record.leader_epoch,
-            None => self.end_when_elected(leader) <= Some(offsets.start),
+            None => self.leaders_end_when_elected() <= Some(offsets.start),
         };
         let value = OfLog::Replaced { offsets: offsets.clone(), in_log_of, is_newer };
         let note = self.note(Rank::Harm, Tone::Ink, value).of(Part::Lost);
@@ -52,9 +45,8 @@ impl Instant<'_> {
         self.probe.record(broker, self.facts.partition, offset)
     }
 
-    fn end_when_elected(&self, leader: NodeId) -> Option<Offset> {
-        let changes = self.history().changes_until(self.now.time).iter().rev();
-        let elected = changes.take_while(|it| it.2.registration.leader == Some(leader)).last()?.0;
+    fn leaders_end_when_elected(&self) -> Option<Offset> {
+        let (leader, elected) = election(self.history(), self.now.time)?;
         self.history().replica(leader)?.log_end_offset.at(elected)
     }
 
