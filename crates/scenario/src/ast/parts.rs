@@ -117,4 +117,10 @@ impl Script {
         let all = highwater_protocol::order::distinct(each.flatten());
         if all.is_empty() { vec![1, 2, 3] } else { all }
     }
+
+    /// The first three brokers, as a list of replicas.
+    pub(crate) fn usual_replicas(&self) -> String {
+        let ids = Vec::from_iter(self.brokers().iter().take(3).map(u16::to_string));
+        format!("[{}]", ids.join(","))
+    }
 }

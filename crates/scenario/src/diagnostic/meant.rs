@@ -38,6 +38,9 @@ impl Problem {
                 (first.parse::<u16>().ok()? <= last.parse().ok()?)
                     .then(|| format!("{first}..{last}"))
             }
+            Wrong { wanted: Wanted::Arrow, found } if ["from", "and"].contains(&found.as_str()) => {
+                Some("<->".to_owned())
+            }
             Wrong { wanted: Wanted::WordGroup, found } => Some(format!("group {found}")),
             Wrong { wanted: Wanted::ProcessTime, found } if found == "latency" => {
                 Some("process.time".to_owned())

@@ -152,9 +152,6 @@ fn help_with_action(problem: &Problem, texts: &Texts) -> Option<String> {
     let t = &texts.fix;
     Some(match problem {
         NotModelled { hint } | OtherWords { hint, .. } => hint.help(texts).to_owned(),
-        Wrong { wanted: Wanted::Arrow, found } if ["from", "and"].contains(&found.as_str()) => {
-            t.did_you_mean("<->")
-        }
         Missing { wanted } | Wrong { wanted, .. } => t.such_as(usual_words(*wanted)?),
         RoleOfWhat { found } if found == "leader" => t.such_as("leader of orders/0"),
         RoleOfWhat { .. } => t.such_as("coordinator of group billing"),

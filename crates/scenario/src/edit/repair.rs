@@ -3,7 +3,7 @@
 use super::replacement::{Replacement, replace, without_words};
 use super::set_end;
 use crate::ast::{Content, Ids, Line, NodeRef, Script, Setting, Statement};
-use crate::diagnostic::{Diagnostic, Problem, Wanted, usual_words};
+use crate::diagnostic::{Diagnostic, Problem, usual_words};
 use crate::keys::{Kind, Levels};
 use crate::lex::{TokenKind, lex};
 use crate::literal::{Duration, is_whole};
@@ -44,9 +44,6 @@ impl Place<'_> {
                 self.replaced(&format!("at 2s {word}"))
             }
             Missing { wanted } => self.extended(self.range.end, usual_words(*wanted)?),
-            Wrong { wanted: Wanted::Arrow, found } if ["from", "and"].contains(&found.as_str()) => {
-                self.replaced("<->")
-            }
             Wrong { wanted, found } if crate::parse::TIMING_WORDS.contains(&found.as_str()) => {
                 self.extended(self.text[..self.range.start].trim_end().len(), usual_words(*wanted)?)
             }
@@ -74,9 +71,8 @@ impl Place<'_> {
                 self.with_line_above(&format!("at {time} crash broker {broker}"))
             }
             NoTopic | NoTopicYet => {
-                let brokers = self.script.brokers();
-                let ids = Vec::from_iter(brokers.iter().take(3).map(u16::to_string)).join(",");
-                self.with_line_above(&format!("topic orders replicas=[{ids}]"))
+                let replicas = self.script.usual_replicas();
+                self.with_line_above(&format!("topic orders replicas={replicas}"))
             }
             TooFewBrokers { replication_factor, .. } => self.with_brokers(*replication_factor)?,
             TwoControllers => {

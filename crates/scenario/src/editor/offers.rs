@@ -103,7 +103,9 @@ impl Offers<'_> {
             Wanted::BrokerIds | Wanted::BrokerId => self.names(Thing::Broker),
             Wanted::Name => self.new_name(),
             Wanted::Partition => self.partitions(),
-            Wanted::Replicas => self.examples([self.replica_list()], self.help("replicas")),
+            Wanted::Replicas => {
+                self.examples([self.script.usual_replicas()], self.help("replicas"))
+            }
             Wanted::Rack => self.racks(),
             Wanted::LogDir => self.names(Thing::LogDir),
             Wanted::Measure => self.measures(),

@@ -137,6 +137,11 @@ impl<'a> Cursor<'a> {
         Some(Spanned::new(&self.text[token.span.range()], token.span))
     }
 
+    /// Takes a text in quotes, and gives it without them.
+    pub fn eat_quoted(&mut self) -> Option<Spanned<String>> {
+        Some(self.eat(TokenKind::Text)?.map(|text| text[1..text.len() - 1].to_owned()))
+    }
+
     /// Takes the next token if it is the word `word`.
     pub fn eat_word(&mut self, word: &'static str) -> bool {
         self.eat_word_offered(word, true)
@@ -287,8 +292,8 @@ impl<'a> Cursor<'a> {
     }
 
     pub fn value(&mut self) -> Parse<Spanned<Value>> {
-        if let Some(text) = self.eat(TokenKind::Text) {
-            return Ok(text.map(|text| Value::Word(text[1..text.len() - 1].to_owned())));
+        if let Some(text) = self.eat_quoted() {
+            return Ok(text.map(Value::Word));
         }
         match self.eat(TokenKind::Open) {
             Some(open) => self.list(open.span),

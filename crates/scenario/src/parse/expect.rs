@@ -108,17 +108,15 @@ fn expected(cursor: &mut Cursor) -> Parse<Spanned<Expected>> {
 
 /// Reads what follows `ask`: `"question?" answer at 4s`, or a measure instead of the answer.
 pub(super) fn ask(cursor: &mut Cursor) -> Parse<Ask> {
-    let Some(question) = cursor.eat(TokenKind::Text) else {
+    let Some(question) = cursor.eat_quoted() else {
         return cursor.want(Wanted::Question);
     };
-    let inner = |text: &str| text[1..text.len() - 1].to_owned();
-    let question = question.map(inner);
     // The editor has nothing to offer for an answer in words.
     if cursor.has_comparison() || cursor.hopes.is_some() {
         return Ok(Ask { question, answer: Answer::Measured(expect(cursor)?) });
     }
-    let text = match cursor.eat(TokenKind::Text) {
-        Some(text) => text.map(inner),
+    let text = match cursor.eat_quoted() {
+        Some(text) => text,
         None => plain_answer(cursor)?,
     };
     let at = cursor.after("at", Cursor::duration)?;

@@ -75,8 +75,8 @@ impl Cursor<'_> {
     }
 
     fn rack(&mut self) -> Parse<Spanned<String>> {
-        match self.eat(TokenKind::Text) {
-            Some(text) => Ok(text.map(|text| text[1..text.len() - 1].to_owned())),
+        match self.eat_quoted() {
+            Some(name) => Ok(name),
             None => self.read(Wanted::Rack, |word| (word != "for").then(|| word.to_owned())),
         }
     }
@@ -125,8 +125,8 @@ impl Cursor<'_> {
         self.need("group", Wanted::WordGroup)?;
         self.hope(|| Next::Name(Thing::Group));
         // Like a rack's, a group's name can be any text.
-        let name = match self.eat(TokenKind::Text) {
-            Some(text) => text.map(|text| text[1..text.len() - 1].to_owned()),
+        let name = match self.eat_quoted() {
+            Some(name) => name,
             None => self.word(Wanted::Name)?.map(str::to_owned),
         };
         Ok(Spanned::new(NodeRef::Coordinator(name.clone()), name.span))

@@ -75,12 +75,6 @@ impl Offers<'_> {
         }
     }
 
-    /// The first three brokers, as a list of replicas.
-    pub(super) fn replica_list(&self) -> String {
-        let ids = Vec::from_iter(self.script.brokers().iter().take(3).map(u16::to_string));
-        format!("[{}]", ids.join(","))
-    }
-
     /// Those that the list being written doesn't have yet.
     pub(super) fn racks(&self) -> Vec<Offer> {
         let listed = self.said.rsplit(|word| word.starts_with("rack")).next().unwrap_or_default();

@@ -61,7 +61,7 @@ impl Offers<'_> {
     pub(super) fn values(&self, name: &str) -> Vec<Offer> {
         let Some(key) = keys::find(name) else { return Vec::new() };
         let help = key.doc.get(self.lang);
-        let names = match name {
+        let mut offers = match name {
             "input" => self.names(Thing::Consumer),
             "topic" => self.names(Thing::Topic),
             "group.id" => self.names(Thing::Group),
@@ -72,7 +72,6 @@ impl Offers<'_> {
             let offer = |it: &str| self.examples([it], self.help(&format!("acks_{it}")));
             return ["all", "1", "0"].into_iter().flat_map(offer).collect();
         }
-        let mut offers = names;
         offers.extend(self.examples(self.usual(key), help));
         let default = generation_of(self.script).default_of(key);
         let read = |word: &str| keys::read_value(key.kind, &crate::ast::Value::Word(word.into()));
@@ -91,7 +90,7 @@ impl Offers<'_> {
         let usual = crate::vary::usual(key.name).unwrap_or_default();
         let kind = if let Kind::OrNone(kind) = key.kind { *kind } else { key.kind };
         let words: &[&str] = match (key.name, kind) {
-            (_, Kind::Replicas) => return vec![self.replica_list()],
+            (_, Kind::Replicas) => return vec![self.script.usual_replicas()],
             ("input" | "topic", _) => &[],
             ("group.id", _) => &["billing"],
             ("broker.rack" | "client.rack", _) => &["a", "b", "c"],
