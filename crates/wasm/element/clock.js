@@ -46,6 +46,10 @@ export function dragClock(chart, seek) {
     if (type === "pointerdown" && button === 0) chart.setPointerCapture(pointerId);
     const mayScroll = pointerType === "touch" && type !== "pointerup" && Math.abs(movementX) <= Math.abs(movementY);
     const [left, right] = edges(chart);
-    if (chart.hasPointerCapture(pointerId) && !mayScroll) seek((clientX - chart.getBoundingClientRect().left - left) / (right - left));
+    if (!chart.hasPointerCapture(pointerId) || mayScroll) return;
+    // Slides scale their content, so the window's pixels aren't the chart's.
+    const box = chart.getBoundingClientRect();
+    const place = ((clientX - box.left) * chart.offsetWidth) / box.width;
+    seek((place - left) / (right - left));
   };
 }

@@ -1,30 +1,64 @@
 // The engine that all figures of a page share. web/js/figure.mjs adds its version to the addresses.
 
 /** @typedef {{ default(): Promise<unknown> }} Engine */
+/** @typedef {"browser" | "policy" | "download"} Trouble Why the engine didn't load. */
+
+/** @type {Record<Trouble, string>} For the author, on the console. */
+const HELP = {
+  browser: "needs WebAssembly",
+  policy: "needs 'wasm-unsafe-eval' in script-src",
+  download: "couldn't load its engine. The files highwater_figure* must be beside high-water.js, and allowed in script-src and connect-src",
+};
 
 /** @type {Promise<Engine> | undefined} */
 let loading;
-let hasWarned = false;
+/** @type {Map<unknown, Trouble>} */
+const troubles = new Map();
+const warnings = new Set();
+
+/** @param {string} text */
+export function warnOnce(text) {
+  if (!warnings.has(text)) console.warn(`<high-water> ${text}`);
+  warnings.add(text);
+}
+
+/**
+ * Nothing for an error that isn't from loading the engine.
+ * @param {unknown} error
+ */
+export const troubleOf = (error) => troubles.get(error);
+
+/** @returns {Promise<Engine>} */
+const fetchModule = () =>
+  // @ts-expect-error The build writes this file.
+  import("./highwater_figure.js").catch((error) =>
+    // @ts-expect-error Some sites have only the package's own module beside this script.
+    import("./highwater_wasm.js").catch(() => Promise.reject(error)),
+  );
+
+async function load() {
+  /** @type {Trouble} */
+  let trouble = globalThis.WebAssembly ? "policy" : "browser";
+  try {
+    // An empty module shows whether the page may compile one, before the download.
+    await WebAssembly.compile(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0));
+    trouble = "download";
+    const module = await fetchModule();
+    await module.default();
+    return module;
+  } catch (error) {
+    troubles.set(error, trouble);
+    warnOnce(`${HELP[trouble]}: ${error}`);
+    throw error;
+  }
+}
 
 /**
  * Loads the engine once. After a failure, the next call tries again.
  * @returns {Promise<Engine>}
  */
 export const engine = () =>
-  // @ts-expect-error The build writes this file.
-  (loading ??= import("./highwater_figure.js")
-    // @ts-expect-error Some sites have only the package's own module beside this script.
-    .catch(() => import("./highwater_wasm.js"))
-    .then(async (module) => {
-      await module.default();
-      return module;
-    })
-    .catch((error) => {
-      loading = undefined;
-      // Browsers report a failed download on the console, but not a policy's refusal to compile.
-      if (!hasWarned && /Compile|Eval/.test(error)) {
-        hasWarned = true;
-        console.warn(`<high-water> needs 'wasm-unsafe-eval' in script-src: ${error}`);
-      }
-      throw error;
-    }));
+  (loading ??= load().catch((error) => {
+    loading = undefined;
+    throw error;
+  }));

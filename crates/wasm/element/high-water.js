@@ -1,15 +1,20 @@
 // <high-water>: a script that runs in any page. See docs/embedding.md.
 //
-// All figures of a page share one engine, which is loaded when the first comes into view or is clicked.
+// All figures of a page share one engine, which is loaded when the first comes into view or is clicked, or for print.
 // There is no inline style or script, so it works with a strict content security policy.
 
 import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
 import { Control, CONTROL_STYLE } from "./control.js";
 import { engine } from "./engine.js";
+import { keepGestures } from "./gestures.js";
+import { hideScripts, HOST_STYLE } from "./host-style.js";
+import { illustratePage } from "./illustrate.js";
 import { loadLanguage } from "./languages.js";
-import { adoptPicture, awaitsHydration, beside, blockAround, blockOf, FENCES, figureIn, make, scriptIn } from "./markup.js";
+import { blockOf, make, scriptIn } from "./markup.js";
+import { Notice, NOTICE_STYLE } from "./notice.js";
+import { enrol, PRINT_STYLE, watchPrinting, withdraw } from "./printing.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
-import { fill, labels, playground, prefersStill } from "./surroundings.js";
+import { fill, heightOf, isVisible, labels, playground, prefersStill } from "./surroundings.js";
 import { share, TIMELINE_STYLE } from "./timeline.js";
 
 /** Real time to play a whole run, and between two of its pictures. */
@@ -61,11 +66,11 @@ input{flex:1;margin:0;accent-color:var(--c-accent)}
 a{align-self:start;min-width:24px;line-height:26px;color:var(--c-accent);text-align:right;text-decoration:none}
 #bar~a{line-height:40px}
 @container (width<480px){a span{display:none}p b{font-size:17px;line-height:22px}#controls button{width:32px}}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}${TIMELINE_STYLE}
-@media print{a,button,#chart>:not(div){visibility:hidden}}`);
+${HOST_STYLE}${NOTICE_STYLE}${PRINT_STYLE}`);
 
 const SHAPE = `<div id="all"><slot></slot><div id="hw" hidden><div id="top"><p id="verdict" role="status" hidden></p><a target="_blank" rel="noopener" hidden><span></span> ↗︎</a></div><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
 <div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
-<div id="chart" hidden><div></div><i></i><b></b></div></div></div></div>`;
+<div id="chart" hidden><div></div><i></i><b></b></div></div></div><div id="ruler"></div></div>`;
 
 const split = (parts) => parts?.split(/[\s,]+/).filter(Boolean) ?? [];
 
@@ -100,11 +105,18 @@ class HighWater extends HTMLElement {
   #heights;
   /** Whether it shows its point, from which playing begins at the start. */
   #rests = false;
+  #playsWhenSeen = false;
+  /** Whether it was hidden when it should have been drawn. */
+  #isStale = false;
+  /** The room that it had at each width, for when it returns from print. */
+  #rooms = new Map();
+  #notice;
 
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [this.#colours, looks];
     fill(this.#root, SHAPE);
+    this.#notice = new Notice(this, this.#part("slot"));
     this.#part("slot").onclick = (event) => {
       if (!this.#button || event.target.closest?.("pre")) return;
       event.preventDefault();
@@ -119,7 +131,8 @@ class HighWater extends HTMLElement {
     });
     // When a site switches between light and dark, the colour of its text changes.
     this.ontransitionend = () => this.#dress();
-    new ResizeObserver(() => this.#width !== this.#part("#timed").clientWidth && this.#draw()).observe(this);
+    // The ruler has no height. Drawing changes the figure's, which its observer would report as an error.
+    new ResizeObserver(() => this.#fit()).observe(this.#part("#ruler"));
     new IntersectionObserver((seen) => this.#see(seen.at(-1).isIntersecting)).observe(this);
   }
 
@@ -131,10 +144,12 @@ class HighWater extends HTMLElement {
   }
 
   connectedCallback() {
-    this.#offer();
+    this.#see(this.#seen);
+    enrol(this, { begin: () => (this.#script === undefined ? this.#begin() : this.#begun), fit: () => this.#fit() });
   }
 
   disconnectedCallback() {
+    withdraw(this);
     this.pause();
     this.#run?.free();
     this.#earlier?.free();
@@ -174,7 +189,8 @@ class HighWater extends HTMLElement {
     this.#tell("verdict", this.#report);
     if (!this.hasAttribute("autoplay") || prefersStill()) return;
     if (this.#control) this.#control.playWhenSeen();
-    else this.play();
+    else if (this.#seen) this.play();
+    else this.#playsWhenSeen = true;
   }
 
   /** Gives a producer or topic another setting, and runs the script again. */
@@ -187,11 +203,12 @@ class HighWater extends HTMLElement {
     if (this.#button) return void this.#begin().then(() => this.#run && this.play());
     if (this.#rests || this.#time >= this.#end) this.#time = this.#control?.isLeadIn ? this.#start() : 0;
     this.#playing = true;
+    this.#playsWhenSeen = false;
     this.#next(performance.now());
   }
 
   pause() {
-    this.#playing = false;
+    this.#playing = this.#playsWhenSeen = false;
     this.#move();
   }
 
@@ -275,9 +292,11 @@ class HighWater extends HTMLElement {
 
   /** Shows the button of a figure that waits for a click, with one of its labels. */
   #offer(label = 0) {
-    const isExpected = !this.#waits && !this.#run && label < 2;
+    const isExpected = !this.#waits && !this.#css && label < 2;
     if (isExpected && this.#hasControl && !this.#control) this.#addControl();
     this.#part("slot").classList.toggle("expects", isExpected && !this.matches("[show],[parts],[side-by-side]"));
+    if (this.#css) this.#notice.clear();
+    else this.#notice.expect(label === 1);
     if (!this.#waits || this.#run) return this.#dismiss();
     this.#button ??= Object.assign(make("button", ""), { id: "start", onclick: () => this.#watch() });
     this.#button.textContent = `${label === 1 ? "" : "▶\ufe0e "}${labels(this.#language)[label]}`;
@@ -359,6 +378,7 @@ class HighWater extends HTMLElement {
     this.#seen = seen;
     if (this.isConnected && this.#script === undefined) this.#offer();
     if (seen && this.#script === undefined && !this.#waits) this.#begin();
+    if (seen && this.#playsWhenSeen) this.play();
     if (seen && this.#playing) this.#next(performance.now());
   }
 
@@ -367,6 +387,7 @@ class HighWater extends HTMLElement {
     cancelAnimationFrame(this.#frame);
     this.#frame = requestAnimationFrame((now) => {
       if (!this.#playing || !this.#seen) return;
+      if (!isVisible(this)) return this.#next(now);
       const speed = Number(this.getAttribute("speed")) || Number(this.#hasControl);
       if (now - before < PICTURE_MS && !this.hasAttribute("parts")) return this.#next(before);
       // A tab in the background gets no frames. Its figure goes on where it was.
@@ -396,16 +417,29 @@ class HighWater extends HTMLElement {
       this.#part("#hw").hidden = false;
       this.#part("a").hidden = true;
       this.#part("slot").classList.remove("expects");
+      this.#notice.clear();
       this.#dismiss();
-    } else this.#offer(2);
+    } else {
+      this.#offer(2);
+      this.#notice.fail(error);
+    }
     this.#tell("error", error);
+  }
+
+  /** Draws again if the width has changed. A hidden figure has none, and stays as it is. */
+  #fit() {
+    const width = this.#part("#timed").clientWidth;
+    if (this.#isStale || (width && width !== this.#width)) this.#draw();
   }
 
   /** Draws everything for the current width. */
   #draw() {
     const run = this.#run;
     if (!run || this.#awaitsLanguage()) return;
-    const [box, stage, chart, height] = [...["#hw", "#stage", "#chart"].map((part) => this.#part(part)), this.getBoundingClientRect().height];
+    this.#isStale = !this.#part("#ruler").clientWidth;
+    if (this.#isStale) return this.#dismiss();
+    const [box, stage, chart, height] = [...["#hw", "#stage", "#chart"].map((part) => this.#part(part)), heightOf(this)];
+    this.#notice.clear();
     const isSmall = !this.#panes && this.#hasTimeline && this.#choose() !== undefined;
     box.hidden = false;
     box.classList.toggle("small", isSmall);
@@ -427,7 +461,8 @@ class HighWater extends HTMLElement {
     // The text below a control stays where it is, also if a value makes the picture lower.
     stage.style.minHeight = this.#control && keepsHeight && !isSmall ? `${stage.offsetHeight}px` : "";
     const drawn = (stage.firstChild?.clientHeight ?? 0) + chart.offsetHeight;
-    const room = keepsHeight ? Math.round(height - this.getBoundingClientRect().height + drawn) : 0;
+    if (keepsHeight) this.#rooms.set(width, Math.round(height - heightOf(this) + drawn));
+    const room = this.#rooms.get(width) ?? 0;
     this.#heights = isSmall ? share(run.figureHeights(width), room, this.#control && this.#heights?.[1]) : undefined;
     this.#width = width;
     // Beside the cluster, the values of the run's end would contradict those of its instant.
@@ -450,7 +485,7 @@ class HighWater extends HTMLElement {
     // Colours such as `oklch(0.9 …)` begin with the lightness.
     const light = color.startsWith("rgb") ? first + green + blue > 382 : first > 0.6;
     const theme = this.getAttribute("theme") ?? (light ? "dark" : "light");
-    const query = theme === "dark" ? "all" : "not all";
+    const query = theme === "dark" ? "screen" : "not all";
     this.#colours.replaceSync(this.#css.replaceAll("(prefers-color-scheme:dark)", query));
   }
 
@@ -487,31 +522,7 @@ class HighWater extends HTMLElement {
 
 customElements.define("high-water", HighWater);
 
-/** The figure after each block. */
-const figures = new Map();
-let retry;
-
-/** Puts a figure after each block. */
-function illustrate() {
-  clearTimeout(retry);
-  if (awaitsHydration()) return void (retry = setTimeout(illustrate, 100));
-  for (const [block, figure] of figures) {
-    // Some sites draw their page again after it has loaded.
-    if (!block.isConnected && figures.delete(block)) figure.remove();
-  }
-  for (const fence of document.querySelectorAll(FENCES)) {
-    if (fence.parentElement.closest(`high-water,${FENCES}`)) continue;
-    const block = blockAround(fence);
-    if (!figureIn(beside(block))) {
-      figures.set(block, make("high-water", ""));
-      block.after(figures.get(block));
-    }
-    adoptPicture(figureIn(beside(block)));
-  }
-  // Some tools don't say which language a block has.
-  document.querySelectorAll('high-water[loading="click"]').forEach(adoptPicture);
-}
-
-illustrate();
-// Many sites load their next page without leaving this one.
-new MutationObserver(illustrate).observe(document, { childList: true, subtree: true });
+hideScripts();
+keepGestures();
+watchPrinting();
+illustratePage();

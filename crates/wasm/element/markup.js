@@ -1,11 +1,18 @@
 // What documentation tools make of a code block, and of an element that is written in Markdown.
 
-/** Blocks that hold a script. */
-export const FENCES = '[class*="language-hw"],[class*="highlight-hw"]';
 /** The pictures that `highwater docs` draws. Some tools add a hash to the name. */
 const PICTURE = 'img[src*=".hw."],img[src*=".hw-"]';
-/** What tools add to a block: line numbers and buttons. */
-const ADDED = ".linenos,.lineno,.line-number,.line-numbers-wrapper,.ln,.lnt,button";
+/** What tools add to a block: buttons, notes and line numbers. Numbers without a class are in a cell before the code, or can't be selected. */
+const ADDED = [
+  "button,aside,style,[aria-hidden=true]",
+  ".linenos,.lineno,.line-number,.line-numbers-wrapper,.ln,.lnt",
+  'td:not(:last-child),[style*="user-select:none"],[style*="user-select: none"]',
+].join();
+/** What ends a line, even without a line break in or after it. */
+const LINE = "br,div,p,tr,li,.line,[data-line]";
+
+/** @type {WeakMap<Element, Element>} The block of each figure that was added for one. Its page may put more between the two. */
+export const blocks = new WeakMap();
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -19,10 +26,11 @@ export const make = (tag, text) => Object.assign(document.createElement(tag), { 
  * @returns {string}
  */
 function lines(node) {
-  if (!(node instanceof Element)) return node instanceof Text ? node.data : "";
-  if (node.matches(ADDED)) return "";
-  const text = [...node.childNodes].map(lines).join("");
-  return node.matches("br,div,p") && !text.endsWith("\n") ? `${text}\n` : text;
+  if (!(node instanceof Element)) return node instanceof Text ? node.data.replaceAll("\u00a0", " ") : "";
+  const own = [...node.childNodes].filter((child) => !(child instanceof Element && child.matches(ADDED)));
+  const text = own.map(lines).join("");
+  const isEnded = text.endsWith("\n") || node.nextSibling?.nodeValue?.startsWith("\n");
+  return node.matches(LINE) && !isEnded ? `${text}\n` : text;
 }
 
 /**
@@ -32,7 +40,8 @@ function lines(node) {
 export function scriptIn(block) {
   // In a table, the line numbers have a `<pre>` of their own, before the code.
   const code = [...(block?.querySelectorAll("pre") ?? [])].at(-1) ?? block;
-  return code ? lines(code) : "";
+  // Slides repeat the `<code>` for each step in which they mark other lines.
+  return code ? lines(code.querySelector(":scope>code:has(+code)") ?? code) : "";
 }
 
 /**
@@ -56,12 +65,6 @@ export function beside(element, side = "nextElementSibling") {
 }
 
 /**
- * A code block with all that its tool has put around it.
- * @param {Element} fence
- */
-export const blockAround = (fence) => fence.closest(".listingblock,.literal-block-wrapper") ?? fence.closest("pre") ?? fence;
-
-/**
  * The block with a figure's script: its own, or the code before it. Python's Markdown ends the
  * element before its `<pre>`, which then comes next and is no fence.
  * @param {Element} figure
@@ -70,7 +73,7 @@ export function blockOf(figure) {
   const [before, next] = [beside(outer(figure), "previousElementSibling"), beside(outer(figure))];
   const own = figure.querySelector("pre") ?? (outer(figure).matches("p") && next?.matches("pre:not(:has(code))") ? next : null);
   const isProse = before?.matches("p,h1,h2,h3,h4,h5,h6,ul,ol");
-  return own ?? (isProse ? null : before);
+  return own ?? blocks.get(figure) ?? (isProse ? null : before);
 }
 
 /**
@@ -82,12 +85,15 @@ export function figureIn(element) {
   return figure && element && [figure, outer(figure)].includes(element) ? figure : undefined;
 }
 
+/** @param {Element} figure */
+export const hasPicture = (figure) => figure.querySelector("img") !== null;
+
 /**
  * Puts the picture after a figure into it. The figure shows it until it is ready.
  * @param {Element} figure
  */
 export function adoptPicture(figure) {
-  const next = figure.querySelector("img") ? null : beside(outer(figure));
+  const next = hasPicture(figure) ? null : beside(outer(figure));
   if (!next || figureIn(next) || (!next.matches(PICTURE) && !next.querySelector(PICTURE))) return;
   // reStructuredText and AsciiDoc can give a picture a class, but can't put an element around it.
   if (next.matches(".hw-click") || next.querySelector(".hw-click")) figure.setAttribute("loading", "click");

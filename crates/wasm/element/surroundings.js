@@ -15,6 +15,18 @@ export const labels = (tag) => LABELS[languageOf(tag)];
 
 export const prefersStill = () => matchMedia("(prefers-reduced-motion)").matches;
 
+/**
+ * False also on a slide that has faded out, which is still in the window.
+ * @param {Element} element
+ */
+export const isVisible = (element) => element.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) ?? true;
+
+/**
+ * The height in the element's own pixels, which a transform or zoom around it doesn't change.
+ * @param {Element} element
+ */
+export const heightOf = (element) => parseFloat(getComputedStyle(element).height) || 0;
+
 const script = import.meta.url;
 /** The playground beside the script. A bundler moves the script away from it, and renames it. */
 export const playground = /\/high-water(\.\w+)+([?#]|$)/.test(script) ? new URL(".", script) : undefined;
