@@ -1,5 +1,5 @@
 // Sites that documentation tools have made (e2e/tools.mjs): the script runs, and can be read without
-// JavaScript.
+// JavaScript. Slides are in hosts.mjs.
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import { test } from "../harness.mjs";
 
 const LOST = "99 acknowledged records were lost.";
 const site = process.argv[process.argv.indexOf("--site") + 1];
-const tools = readdirSync(site, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+const tools = readdirSync(site, { withFileTypes: true }).filter((entry) => entry.isDirectory() && entry.name !== "reveal.js");
 
 for (const { name } of tools) {
   test(`a script runs in a page of ${name}`, async ({ context, url }) => {
@@ -40,7 +40,7 @@ for (const { name } of tools) {
         }
         const link = figures.first().locator("#top > a");
         if (name === "vite") assert.equal(await link.isVisible(), false, "there is no playground beside a bundle");
-        else assert.match(await (await fetch(await link.getAttribute("href"))).text(), /highwater-pages/);
+        else assert.match(await (await fetch(await link.getAttribute("href"))).text(), /highwater-web/);
         assert.deepEqual(complaints, []);
       }
       await visitor.close();
