@@ -17,6 +17,7 @@ const FORMS = {
   Nextra: `<div class="nextra-code"><div>loss.hw</div><pre data-language="hw"><div><button>Copy</button></div><code>${each((text) => `<span>${text}</span>`, "\n")}</code></pre></div>`,
   "rehype-pretty-code": `<figure data-rehype-pretty-code-figure><pre data-language="hw"><code data-language="hw">${each((text) => `<span data-line>${text}</span>`)}</code></pre></figure>`,
   Slidev: `<div class="slidev-code-wrapper"><pre class="shiki slidev-code"><code class="language-hw">${SCRIPT}</code></pre><button>Copy</button></div>`,
+  Marp: `<marp-pre><code class="language-hw">${SCRIPT}</code></marp-pre>`,
   Prism: `<div class="code-toolbar"><pre class="line-numbers language-hw"><code class="language-hw">${SCRIPT}<span aria-hidden="true"><span>1</span></span></code></pre><div>Copy</div></div>`,
   "marked, or Docsify": `<pre><code class="lang-hw">${SCRIPT}</code></pre>`,
   "highlight.js, which guesses a language": `<pre><code class="hw hljs language-ini">${SCRIPT}</code></pre>`,

@@ -32,6 +32,7 @@ for (const [name, around] of Object.entries({
   "a transform": (inner) => `<div style="width:800px;transform:scale(1.5);transform-origin:0 0">${inner}</div>`,
   "a transform that shrinks": (inner) => `<div style="width:800px;transform:scale(0.6)">${inner}</div>`,
   zoom: (inner) => `<div style="width:800px;zoom:1.5">${inner}</div>`,
+  "its own zoom": (inner) => `<style>high-water { zoom: 1.5 }</style>${inner}`,
   "an SVG around it": (inner) => `<svg viewBox="0 0 800 500" width="1200"><foreignObject width="800" height="500">${inner}</foreignObject></svg>`,
 })) {
   test(`under ${name}, a figure keeps its height, and a click finds its instant`, async ({ page, site }) => {

@@ -56,21 +56,30 @@ function holdsOnlyCode(element) {
   return blocks.length < 2 && [...element.querySelectorAll(PROSE)].every((prose) => prose.closest("pre,figcaption"));
 }
 
+/**
+ * The `<pre>` around an element, if there is one. Some tools replace it with an element of their own, such as `<marp-pre>`.
+ * @param {Element} element
+ */
+function preAround(element) {
+  const parent = element.parentElement;
+  return element.closest("pre") ?? (parent?.localName.endsWith("-pre") ? parent : null);
+}
+
 /** @param {Element} element */
 function isScript(element) {
   if (!hasBareName(element) && !named(element, CLASS).includes("hw")) return false;
-  const block = element.closest("pre") ?? element;
-  const isBlock = block.matches("pre") || block.querySelector("pre") || block.matches('[class*="language-hw"]:not(span,p code,li code,td code)');
+  const block = preAround(element) ?? element;
+  const isBlock = preAround(element) || block.querySelector("pre") || block.matches('[class*="language-hw"]:not(span,p code,li code,td code)');
   return isBlock && holdsOnlyCode(block) && ![block, ...block.querySelectorAll("pre,code")].some(namesAnother);
 }
 
-/** The outermost element that names the language, for each block of the page that holds a script and is in no figure. */
+/** The page's blocks that hold a script and are in no figure: each `<pre>`, or the element around it that names its language. */
 export function findScripts() {
   /** @type {Element[]} */
   const found = [];
   for (const element of document.querySelectorAll(CANDIDATES)) {
     if (found.at(-1)?.contains(element) || element.closest("high-water") || !isScript(element)) continue;
-    found.push(element.closest("pre") ?? element);
+    found.push(preAround(element) ?? element);
   }
   return found;
 }
