@@ -30,6 +30,8 @@ pub mod standing;
 #[doc(hidden)]
 pub mod sweep;
 pub mod synopsis;
+#[doc(hidden)]
+pub mod tour;
 pub mod unfinished;
 pub mod verdict;
 mod weaker;

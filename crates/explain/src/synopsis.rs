@@ -64,6 +64,16 @@ impl Synopsis {
     }
 }
 
+/// Internal: the least that a picture says of what was run: `Kafka 4.3 · 3 brokers · acks=1`.
+#[doc(hidden)]
+pub fn setup(plan: &Plan, run: &Run, partition: PartitionId, lang: Lang) -> String {
+    let brokers =
+        highwater_words::page(lang).broker_count(&plan.schedule.brokers.len().to_string());
+    let acks = basics(run, partition).into_iter().filter(|setting| key(setting) == "acks");
+    let parts = [format!("Kafka {}", plan.generation), brokers].into_iter().chain(acks);
+    Vec::from_iter(parts).join(" · ")
+}
+
 fn key(setting: &str) -> &str {
     setting.split_once('=').map_or(setting, |(key, _)| key)
 }

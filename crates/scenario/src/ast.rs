@@ -270,6 +270,9 @@ pub enum Statement {
     /// `program app`: the name of a real program.
     #[doc(hidden)]
     Program(Spanned<String>),
+    /// `at 15s note "Look at broker 1."`: the author's words, which change no run.
+    #[doc(hidden)]
+    Note { time: Spanned<Duration>, text: Spanned<String> },
 }
 
 highwater_words::words! {

@@ -173,6 +173,10 @@ problems! {
     EndsBeforeStart { start: String }: "E0211", t.ends_before_start(start);
     #[doc(hidden)]
     RoundsOverlap { length: String }: "E0211", t.rounds_overlap(length);
+    #[doc(hidden)]
+    AfterNote: "E0204", t.after_note;
+    #[doc(hidden)]
+    LongNote { length: usize, limit: usize }: "E0212", t.long_note(length, limit);
     // Names
     UnknownName { thing: Thing, name: String, suggestion: Option<String> }:
         "E0301", t.unknown_name(thing, name);
@@ -185,6 +189,8 @@ problems! {
     DuplicateName { thing: Thing, name: String, line: u32 }:
         "E0302", t.duplicate_name(thing, name, line);
     DuplicateStatement { word: String, line: u32 }: "E0303", t.duplicate_statement(word, line);
+    #[doc(hidden)]
+    SecondNote { line: u32 }: "E0303", t.second_note(line);
     IllegalName { thing: Thing, name: String }: "E0304", t.illegal_name(name, thing);
     NoSuchPartition { topic: String, partition: u64, last: u16 }:
         "E0305", t.no_such_partition(topic, partition, last);

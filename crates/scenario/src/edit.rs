@@ -60,7 +60,7 @@ pub fn insert_action(text: &str, time: Time, action: &str) -> (String, Range<usi
 /// action beside it.
 fn place(script: &Script, time: Time) -> (Option<usize>, Option<&Line>) {
     let action_time = |line: &Line| match &line.content {
-        Content::Statement(Statement::At { time, .. }) => Some(time.value.micros),
+        Content::Statement(statement) => Some(statement.time()?.micros),
         _ => None,
     };
     let lines = script.lines.iter().enumerate();

@@ -35,6 +35,8 @@ mod lower;
 #[cfg(test)]
 mod manual;
 mod names;
+#[doc(hidden)]
+pub mod notes;
 mod parse;
 pub mod presets;
 mod print;

@@ -7,6 +7,8 @@
 //! `p`: the script as percent-encoded text, for writing by hand.
 
 mod deflate;
+#[doc(hidden)]
+pub mod picture;
 mod repair;
 mod view;
 
@@ -29,6 +31,12 @@ pub const PLAYGROUND: &str = "http://127.0.0.1:8080/";
 pub fn public() -> Option<&'static str> {
     Some(PLAYGROUND).filter(|address| !address.contains("127.0.0.1"))
 }
+
+/// Internal: in a link's `charts`, these ask for the receiver's screen, and for the editor.
+#[doc(hidden)]
+pub const SHARED: &str = "shared";
+#[doc(hidden)]
+pub const EDITOR: &str = "editor";
 
 /// Longest script that a link may hold, in bytes.
 pub const SCRIPT_MAX: usize = 1_000_000;
@@ -82,6 +90,17 @@ pub fn encode(text: &str, view: &View) -> Result<String, LinkError> {
     match decode(&link)? {
         decoded if decoded == expected => Ok(link),
         _ => Err(LinkError::NotFaithful),
+    }
+}
+
+/// Internal: a link to a script, with its passwords masked.
+#[doc(hidden)]
+pub fn encode_masked(text: &str, view: &View) -> Result<String, LinkError> {
+    let text = crate::secrets::mask(text);
+    match encode(&text, view) {
+        // The short form holds statements; what is none may need the plain one.
+        Err(LinkError::NotFaithful) => encode_plain(&text, view),
+        made => made,
     }
 }
 

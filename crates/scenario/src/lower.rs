@@ -12,6 +12,7 @@ mod groups;
 mod internal;
 mod limits;
 mod log_dirs;
+mod notes;
 mod program;
 mod racks;
 mod roles;
@@ -96,6 +97,7 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
     let live_end = if is_live { program::LIVE_END } else { end };
     let expectations = lowering.expectations(live_end);
     let questions = lowering.questions(live_end);
+    lowering.check_notes(live_end);
     lowering.check_records(&actions, end);
     lowering.check_fetch_sizes();
     lowering.check_throttles();

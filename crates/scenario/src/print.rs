@@ -35,7 +35,7 @@ pub fn print_compact(script: &Script) -> String {
 /// Lines without a blank one between them: their times and comments stand in columns.
 fn print_block(lines: &[Line], out: &mut String) {
     let time_width = |line: &Line| match &line.content {
-        Content::Statement(Statement::At { time, .. }) => time.value.to_string().len(),
+        Content::Statement(own) => own.time().map_or(0, |time| time.to_string().len()),
         _ => 0,
     };
     let times = lines.iter().map(time_width).max().unwrap_or(0);
@@ -119,6 +119,10 @@ impl Display for Statement {
                     (None, _) => {}
                 }
                 action.timed().map_or(Ok(()), |timed| repeats(timed, f))
+            }
+            Statement::Note { time, text } => {
+                let (time, width) = (time.value.to_string(), f.width().unwrap_or(0));
+                write!(f, "at {time:<width$} note \"{}\"", text.value)
             }
             Statement::Expect(expect) => write!(f, "expect {expect}"),
             Statement::Ask(ask) => write!(f, "ask {ask}"),

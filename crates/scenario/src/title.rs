@@ -1,13 +1,14 @@
 //! What a script is called: after its first comment, its example, or its cluster.
 
-use crate::ast::{Content, Setting, Statement};
+use crate::ast::{Action, Content, Line, ProcessVerb, Setting, Statement};
 use crate::presets::{Preset, all as presets, fingerprint};
 use crate::secrets::mask;
-use crate::{edit, eras, parse, print};
+use crate::{edit, eras, notes, parse, print};
 use highwater_protocol::order;
 use highwater_words::Lang;
 
-const TITLE_MAX: usize = 60;
+#[doc(hidden)]
+pub const TITLE_MAX: usize = 60;
 
 /// The title of a script by its text alone. A changed example keeps the example's title.
 pub fn of(text: &str, lang: Lang) -> String {
@@ -17,17 +18,89 @@ pub fn of(text: &str, lang: Lang) -> String {
     }
 }
 
+/// Internal: the same for a reader who hasn't seen the example. An example's title can state its
+/// result, so that of a changed one says so. Notes are no change.
+#[doc(hidden)]
+pub fn for_others(text: &str, lang: Lang) -> String {
+    let text = notes::removed(text);
+    let is_crash = |(_, statement): (&Line, &Statement)| match statement {
+        Statement::At { action, .. } => {
+            matches!(action.bare(), Action::Process { verb: ProcessVerb::Crash, .. })
+        }
+        _ => false,
+    };
+    match preset_of(&text).or_else(|| example_changed(&text)) {
+        // The first example's title is an invitation to crash a broker.
+        Some(example) if *example == presets()[0] => {
+            match parse(&text).0.statements().any(is_crash) {
+                true => example.title.get(lang).to_owned(),
+                false => shortened(&cluster(&text, lang)),
+            }
+        }
+        Some(example) if !is_example_as_published(&text) => {
+            highwater_words::page(lang).edited(example.title.get(lang))
+        }
+        _ => of(&text, lang),
+    }
+}
+
+/// Internal: whether a text is an example in the example's own release, and so has its result.
+#[doc(hidden)]
+pub fn is_example_as_published(text: &str) -> bool {
+    let release = |text: &str| eras::release(&parse(text).0);
+    preset_of(text).is_some_and(|example| release(example.script()) == release(text))
+}
+
 /// The title that a text gives itself: its first comment, if that stands above the cluster.
 pub fn heading(text: &str) -> Option<String> {
     let lines = parse(&mask(text)).0.lines;
-    let head = lines.iter().take_while(|line| {
+    let first = lines[heading_at(&lines)?].comment.as_deref()?;
+    Some(shortened(first.trim_end_matches('.')))
+}
+
+/// The index of that comment.
+fn heading_at(lines: &[Line]) -> Option<usize> {
+    let mut head = lines.iter().take_while(|line| {
         let Content::Statement(statement) = &line.content else { return true };
         matches!(statement, Statement::Highwater(_) | Statement::Kafka(_) | Statement::Seed(_))
     });
-    let alone = head.filter(|line| line.content == Content::Blank);
-    let mut comments = alone.filter_map(|line| line.comment.as_deref());
-    let first = comments.find(|comment| comment.chars().any(char::is_alphanumeric))?;
-    Some(shortened(first.trim_end_matches('.')))
+    head.position(is_prose)
+}
+
+/// Whether a line is a comment alone, with words in it.
+fn is_prose(line: &Line) -> bool {
+    let has_words = |comment: &String| comment.chars().any(char::is_alphanumeric);
+    line.content == Content::Blank && line.comment.as_ref().is_some_and(has_words)
+}
+
+/// Internal: the heading of a text, if that is a whole title: a short comment that doesn't go on in
+/// the next line, and isn't an example's.
+#[doc(hidden)]
+pub fn own(text: &str) -> Option<String> {
+    let lines = parse(text).0.lines;
+    let at = heading_at(&lines)?;
+    let is_whole = lines[at].comment.as_ref()?.chars().count() <= TITLE_MAX
+        && !lines.get(at + 1).is_some_and(is_prose);
+    heading(text).filter(|_| is_whole && example_changed(text).is_none())
+}
+
+/// Internal: the text with this title, or without one if it is empty. Only a whole title is
+/// replaced. Any other comment stays, below the new title.
+#[doc(hidden)]
+pub fn set(text: &str, title: &str) -> String {
+    let (lines, title) = (parse(text).0.lines, notes::plain(title));
+    match heading_at(&lines).filter(|_| own(text).is_some()).map(|at| &lines[at]) {
+        None if title.is_empty() => text.to_owned(),
+        None if lines.first().is_some_and(is_prose) => format!("# {title}\n\n{text}"),
+        None => format!("# {title}\n{text}"),
+        Some(old) if title.is_empty() => {
+            edit::remove_line(text, old.number).trim_start_matches('\n').to_owned()
+        }
+        Some(old) => {
+            let old = old.span.range();
+            format!("{}# {title}{}", &text[..old.start], &text[old.end..])
+        }
+    }
 }
 
 /// Its topics, how many brokers, and what its producers wait for: `orders, 3 brokers, acks=1`.

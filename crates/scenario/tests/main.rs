@@ -6,6 +6,7 @@ mod groups;
 mod kafka;
 mod links;
 mod network;
+mod notes;
 mod presets;
 mod properties;
 mod roles;

@@ -18,6 +18,16 @@ page-theme-auto = System
 page-theme-light = Light
 page-theme-dark = Dark
 page-share = Share
+page-share-title = Title
+page-share-note = Note at { $time }
+page-share-note-help = What should they look at?
+page-share-both = Both show what you see now.
+page-copy-picture = Copy picture
+page-picture-copied = Picture copied. Paste it into a chat or a slide.
+page-save-gif = Save GIF
+page-gif-drawing = Drawing the GIF…
+page-gif-cancel = Cancel
+page-embed = Embed
 page-share-help = Copy a link that opens this script at this time
 page-link-copied = Link copied. It opens this script at { $time }.
 page-link-local = The address is on this computer, so nobody else can open it.
@@ -191,11 +201,11 @@ page-frame-title = Kafka replication: { $script }
 page-embed-copied = Embed code copied. The frame opens this script at { $time }.
 page-markdown-copied = Markdown copied. Put the saved picture { $file } beside your file, or drop it into your issue.
 page-picture-saved = Picture saved: { $file }
-page-picture-failed = This browser can't draw the picture. Save it as SVG instead.
+page-picture-failed = The picture couldn't be made. Check your connection and try again, or save it as SVG.
 page-nothing-to-draw = There is no picture yet. Run a script without errors first.
 page-embed-by-hand = Copy this embed code:
 page-markdown-by-hand = Copy this Markdown, and put the saved picture beside your file:
-page-picture-by-hand = Right-click the picture, or press and hold it, to save it.
+page-picture-by-hand = Right-click the picture, or press and hold it, to copy or save it.
 
 ## Page: editor
 
@@ -1164,7 +1174,12 @@ page-life-other = this copy was dropped; the lines above are about another one
 page-previous-record = Previous record in this log
 page-next-record = Next record in this log
 page-broker-menu = Faults and settings of { $broker }
-page-other-formats = Other formats…
+page-other-formats = Other formats
+page-pictures-carry = A saved PNG or SVG carries your script, with passwords masked.
+page-note-written = The script has your note at { $time }.
+page-note-removed = The note at { $time } is removed.
+page-simulator = a Kafka simulator
+page-change-it = Change it
 page-zoom-loss = Zoom to the lost records
 page-help-picture = Click a broker, a link or a client in the picture to break or change it, and a cell to read its record's life. "Send 1" and "Step" follow a record message by message.
 page-list-lost = List the lost records
@@ -5105,6 +5120,7 @@ word-power-loss = cut the power of the machine; unflushed data can be lost
 word-stop = shut down cleanly: the broker first hands over the partitions that it leads
 word-start = start the process again
 word-restart = stop a broker or a client, and start it again: restart broker 2
+word-note = words for the reader, which change no run: note "Look at broker 1."
 word-pause = freeze the process, as during a long garbage collection
 word-resume = end the pause
 word-wipe = give a broker that is down an empty disk
@@ -5188,6 +5204,7 @@ word-next-records = a count of records: records lost = 0
 word-next-comparison = how the result compares with your value
 word-next-expected = the value that you expect
 word-next-question = your question, in quotes
+word-next-note = your note, in quotes
 word-measure-produced = records that were sent
 word-measure-acknowledged = records whose write succeeded
 word-measure-refused = records that failed, other than by a timeout
@@ -5402,6 +5419,10 @@ problem-min-isr-beyond-replicas = { $min } is more than the number of replicas (
 # $min, $replicas
 problem-min-isr-refuses-writes = { $min } is more than the number of replicas ({ $replicas }): before 3.7, Kafka refuses every write with acks=all
 problem-after-end = this is after the end of the run
+problem-after-note = a note ends with its closing quote
+# $length, $limit
+problem-long-note = this note has { $length } characters, and the limit is { $limit }
+problem-second-note = line { $line } already has a note at this time
 problem-broker-is-running = this has no effect: broker { $broker } is running at that time
 problem-no-topic = there is no topic, so nothing is replicated
 problem-sends-nothing = this producer sends nothing
@@ -5498,6 +5519,9 @@ fix-until-is-instant = `until` takes an instant of the run; for a length, write 
 fix-longer-every = `every` counts from one start to the next, and the fault must end in between
 fix-fewer-rounds = repeat it less often: `every { $time }`
 fix-longer-run = make the run longer
+fix-inner-quotes = remove the rest; for quotes within a note, write “ and ”
+fix-shorter-note = shorten it, or move a part to a note at another time
+fix-join-notes = join the two notes, or choose another time
 fix-more-brokers = add brokers
 fix-delivery-timeout = raise it, or lower `request.timeout.ms`, which is 30 s by default
 fix-lists = give each partition its list, or write one list for all: `replicas=[1,2,3]`
@@ -5549,6 +5573,7 @@ wanted-measure = what to check
 wanted-comparison = `=`, `!=`, `<`, `<=`, `>`, `>=`, `include` or `exclude`
 wanted-expected-value = a number, a list such as [2,3], a time, an error or `none`
 wanted-question = a question in quotes
+wanted-note = a note in quotes
 wanted-log-dir = a log directory
 wanted-disk = `disk of` or `log dir NAME of`
 wanted-word-topic = `topic`
@@ -6289,6 +6314,8 @@ unreadable-too-large = it is larger than the limit of { $mebibytes } MiB
 unreadable-too-large-help = check that it is the right file
 unreadable-encoding = line { $line } is not UTF-8 or UTF-16 text
 unreadable-encoding-help = save it as plain text in UTF-8, not in GBK, Big5 or “ANSI”
+unreadable-picture = it is a picture without a script
+unreadable-picture-help = ask for the link, or for the PNG or SVG file that Highwater saved; a GIF, a screenshot and a pasted picture have no script
 
 # $scripts, $problems, $drawn
 docs-summary = Scripts checked: { $scripts }. Problems: { $problems }. Pictures drawn: { $drawn }.
@@ -6329,6 +6356,9 @@ site-drawing = Drawing pages
 site-written = { $folder } has the playground, high-water.js for figures, and { $count } pages about examples and errors.
 site-removed = Files of an earlier call that were removed: { $count }.
 site-figures = { $folder } has high-water.js and its engine, for figures.
+site-playground = { $folder } has the playground, and high-water.js for figures.
+site-pages-stay = The pages of an earlier call stay as they are.
+site-preview = Open the link to see what happens in this Kafka cluster
 site-figures-alone = The folder has no playground, so figures link to one only if their attribute `playground` names it.
 site-figures-beside = The playground and the pages of an earlier call stay as they are.
 site-single = { $file } has the playground, and opens offline. It can't read setups or logs, or look up errors.
@@ -6355,6 +6385,22 @@ progress-checking = Checking the scripts
 progress-searching = Trying failures
 progress-advising = Trying settings
 progress-finding-causes = Trying which faults were needed
+progress-frames = Drawing frames
+# $stage, $percent
+progress-share = { $stage }: { $percent }%
+# $number, $count, $time
+tour-note = Note { $number } of { $count }, at { $time }
+# $number, $count, $time
+tour-step = Step { $number } of { $count }, at { $time }
+tour-at = at { $time }
+tour-simulated = Simulated with { $name }
+tour-from-start = Play from the start
+tour-next-note = Next note
+tour-next-step = Next step
+tour-to-end = Play to the end
+tour-back = Back
+tour-notes = Play from the start to read the author's notes.
+tour-steps = Play from the start to see what happened, step by step.
 
 open-at = Highwater is open at { $address }
 open-by-hand = Open this address in a browser: { $address }

@@ -1,4 +1,4 @@
-//! The statements in which two scripts differ. Comments, spaces and expectations don't count.
+//! Where two scripts differ. Comments, notes, spaces and expectations don't count.
 
 use super::Row;
 use highwater_scenario::ast::Statement;
@@ -9,9 +9,9 @@ type Words<'a> = Vec<&'a str>;
 
 fn statements(text: &str) -> Vec<Words<'_>> {
     let script = parse(text).0;
-    let all = script
-        .statements()
-        .filter(|(_, it)| !matches!(it, Statement::Expect(_) | Statement::Ask(_)));
+    let all = script.statements().filter(|(_, it)| {
+        !matches!(it, Statement::Expect(_) | Statement::Ask(_) | Statement::Note { .. })
+    });
     let lines = all.map(|(line, _)| text[line.span.range()].split_whitespace());
     lines.map(|words| words.take_while(|word| !word.starts_with('#')).collect()).collect()
 }

@@ -11,6 +11,7 @@ mod waits;
 
 use std::sync::Arc;
 
+use highwater_protocol::Time;
 use highwater_sim::Run;
 use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::harms::{Harms, Severity};
@@ -74,6 +75,14 @@ pub struct Further {
 }
 
 impl Step {
+    /// The instant that shows the step. At a wait's first instant, the picture has nothing yet.
+    pub fn instant(&self) -> Time {
+        match self.waits.iter().max_by_key(|(from, to)| to.since(*from)) {
+            Some((from, to)) if self.is_wait => Time(from.0.midpoint(to.0)),
+            _ => self.when.0,
+        }
+    }
+
     /// `10–18 s`
     pub fn time(&self) -> String {
         match [self.when.0, self.when.1].map(rough_instant) {

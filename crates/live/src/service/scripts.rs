@@ -92,6 +92,7 @@ impl Scripts {
             match (statement, first) {
                 (Statement::Expect(_) | Statement::Ask(_) | Statement::Run(_), _)
                     if line.number > own_lines => {}
+                (Statement::Note { .. }, _) => {}
                 (Statement::Expect(_), _) => return refuse((x.no_expect, x.no_expect_help)),
                 (Statement::Ask(_), _) => return refuse((x.no_ask, x.leave_out)),
                 (Statement::Run(length), _) => earliest_end = Time(length.value.micros),

@@ -4,6 +4,7 @@ use super::{
     Action, ConfigTarget, LinkRef, LinkVerb, LogDirVerb, NodeRef, ProcessVerb, Script, Setting,
     Statement, TransactionVerb,
 };
+use crate::literal::Duration;
 use crate::lower::BROKERS_MAX;
 use crate::span::Spanned;
 use highwater_sim::schedule::ProgramAction;
@@ -103,6 +104,14 @@ impl Statement {
             Statement::Producer(line) | Statement::Consumer(line) => &line.settings,
             Statement::At { action, .. } => action.settings(),
             _ => &[],
+        }
+    }
+
+    /// The instant of a line that begins with `at`.
+    pub(crate) fn time(&self) -> Option<Duration> {
+        match self {
+            Statement::At { time, .. } | Statement::Note { time, .. } => Some(time.value),
+            _ => None,
         }
     }
 }

@@ -69,6 +69,7 @@ pub(crate) fn usual_words(wanted: Wanted) -> Option<&'static str> {
         Wanted::Latency => "latency=200ms",
         Wanted::ProcessTime => "process.time=500ms",
         Wanted::ElectionKind => "preferred",
+        Wanted::Note => "\"Look at broker 1.\"",
         _ => return None,
     })
 }

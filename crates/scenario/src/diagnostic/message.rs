@@ -163,6 +163,9 @@ fn help_with_action(problem: &Problem, texts: &Texts) -> Option<String> {
         TooManyRounds { every, .. } => t.fewer_rounds(every),
         SlowNeedsGroup { .. } => t.group_id.to_owned(),
         NoTimeToMultiply { .. } => t.such_as("process.time=500ms"),
+        AfterNote => t.inner_quotes.to_owned(),
+        LongNote { .. } => t.shorter_note.to_owned(),
+        SecondNote { .. } => t.join_notes.to_owned(),
         AfterEnd => t.longer_run.to_owned(),
         _ => return None,
     })

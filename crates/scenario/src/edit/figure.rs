@@ -71,7 +71,7 @@ fn reword(text: &str, words: &str, value: &str) -> Option<String> {
     let mut lines = Vec::from_iter(text.split_inclusive('\n').map(str::to_owned));
     let words = format!(" {words} ");
     let line = lines.iter_mut().find(|line| {
-        let code = line.split('#').next().unwrap_or_default();
+        let code = line.split(['#', '"']).next().unwrap_or_default();
         code.trim_start().starts_with("at ") && code.contains(&words)
     })?;
     let start = line.find(&words)? + words.len();

@@ -113,6 +113,7 @@ impl Offers<'_> {
                 self.examples(Comparison::ALL.iter().map(|it| it.1), self.help("comparison"))
             }
             Wanted::ExpectedValue => self.examples(["0", "none"], self.help("expected")),
+            Wanted::Note => self.examples(["\"Look at broker 1.\""], self.help("note")),
             Wanted::Question => self.examples(["\"Who leads?\""], self.help("question")),
             _ => Vec::new(),
         }

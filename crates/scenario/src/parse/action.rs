@@ -43,6 +43,7 @@ pub(crate) const ACTION_WORDS: &[&str] = &[
     "grow",
     "delete",
     "truncate",
+    "note",
 ];
 
 pub(super) fn action(cursor: &mut Cursor) -> Parse<Action> {

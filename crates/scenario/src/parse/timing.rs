@@ -4,8 +4,9 @@ use super::action::action;
 use super::cursor::{Cursor, Parse};
 use super::other_words;
 use crate::ast::{Action, Statement, Timed};
-use crate::diagnostic::Problem;
+use crate::diagnostic::{Problem, Wanted};
 use crate::literal::Duration;
+use crate::notes::{self, NOTE_MAX};
 use crate::span::{Span, Spanned};
 
 /// The words that end an action.
@@ -22,6 +23,9 @@ struct Clause {
 pub(super) fn at(cursor: &mut Cursor, first_word: Span) -> Parse<Statement> {
     let time = cursor.duration()?;
     other_words::check_late_client(cursor, first_word, time)?;
+    if cursor.eat_word_offered("note", false) {
+        return note(cursor, time);
+    }
     let start = cursor.next_span();
     let action = action(cursor)?;
     let [length, until, every, last] = clauses(cursor, &action)?;
@@ -49,6 +53,22 @@ pub(super) fn at(cursor: &mut Cursor, first_word: Span) -> Parse<Statement> {
     let (every, last) = (every.map(|it| it.time), last.map(|it| it.time));
     let timed = Timed { action, until: until.map(|it| it.time.value), every, last };
     Ok(Statement::At { time, action: Action::Timed(Box::new(timed)), length })
+}
+
+/// `"Look at broker 1."`
+fn note(cursor: &mut Cursor, time: Spanned<Duration>) -> Parse<Statement> {
+    let Some(text) = cursor.eat_quoted() else { return cursor.want(Wanted::Note) };
+    if cursor.peek().is_some() {
+        return cursor.fail(cursor.rest_span(), Problem::AfterNote);
+    }
+    if notes::plain(&text.value).is_empty() {
+        return cursor.fail(text.span, Problem::Missing { wanted: Wanted::Note });
+    }
+    let length = text.value.chars().count();
+    if length > NOTE_MAX {
+        return cursor.fail(text.span, Problem::LongNote { length, limit: NOTE_MAX });
+    }
+    Ok(Statement::Note { time, text })
 }
 
 /// `for`, `until` in its place, `every`, and the `until` that ends the repeats.

@@ -22,6 +22,10 @@ pub fn find(line: &str) -> Vec<Range<usize>> {
             (TokenKind::Comment, _) => {
                 found.extend(shifted(in_text(text, Scope::Script), range.start));
             }
+            (TokenKind::Text, _) if index == 3 && &line[tokens[2].span.range()] == "note" => {
+                let words = &text[1..text.len() - 1];
+                found.extend(shifted(in_text(words, Scope::Script), range.start + 1));
+            }
             _ if settings::compares(line) => {}
             (TokenKind::Word, [equals, rest @ ..]) if equals.kind == TokenKind::Equals => {
                 let Some(value) = value(line, text, rest) else { continue };

@@ -76,7 +76,8 @@ fn setup(script: &Script, example: &Preset, lang: Lang) -> Fold {
         let text = &example[line.span.range()];
         let rank = match statement {
             Statement::Expect(_) | Statement::Highwater(_) => continue,
-            Statement::At { .. } | Statement::Run(_) | Statement::Ask(_) => None,
+            Statement::At { .. } | Statement::Note { .. } => None,
+            Statement::Run(_) | Statement::Ask(_) => None,
             Statement::Kafka(_) if compares => None,
             Statement::Topic(_) | Statement::Producer(_) | Statement::Consumer(_) => None,
             _ if text.split(' ').any(|word| is_in_fault(word) || is_deciding(word)) => None,

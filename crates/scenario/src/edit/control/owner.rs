@@ -154,6 +154,6 @@ impl<'a> Source<'a> {
 
 /// Whether a line sets something up before the run.
 fn is_setup(statement: &Statement) -> bool {
-    use Statement::{Ask, At, Expect, Run};
-    !matches!(statement, At { .. } | Run(_) | Expect(_) | Ask(_))
+    use Statement::{Ask, At, Expect, Note, Run};
+    !matches!(statement, At { .. } | Note { .. } | Run(_) | Expect(_) | Ask(_))
 }

@@ -1,0 +1,21 @@
+//! What can be wrong with the instants of notes. The plan has no notes.
+
+use super::Lowering;
+use crate::ast::Statement;
+use crate::diagnostic::Problem;
+use highwater_protocol::Time;
+
+impl Lowering<'_> {
+    pub(super) fn check_notes(&mut self, end: Time) {
+        let mut seen: Vec<(u64, u32)> = Vec::new();
+        for (line, statement) in self.statements.clone() {
+            let Statement::Note { time, .. } = statement else { continue };
+            let micros = time.value.micros;
+            match seen.iter().find(|(other, _)| *other == micros) {
+                Some(&(_, line)) => self.report(time.span, Problem::SecondNote { line }),
+                None if micros > end.0 => self.report(time.span, Problem::AfterEnd),
+                None => seen.push((micros, line)),
+            }
+        }
+    }
+}
