@@ -6,6 +6,8 @@ use crate::look::text::shortened;
 use crate::picture::sketch::{Pen, rounded};
 use crate::shapes::{Anchor, Rect};
 use crate::svg::{Escaped, Num, Theme, cluster};
+use highwater_explain::Synopsis;
+use highwater_explain::headline::Tone;
 use highwater_words::Lang;
 
 /// A slide's size in its own units: a presentation's size in points.
@@ -36,6 +38,17 @@ pub enum Severity {
 }
 
 impl Severity {
+    /// Internal: the colour of a verdict's tone.
+    #[doc(hidden)]
+    pub fn of(tone: Tone) -> Severity {
+        match tone {
+            Tone::Neutral => Severity::Neutral,
+            Tone::Good => Severity::Good,
+            Tone::Fair => Severity::Warning,
+            Tone::Bad => Severity::Bad,
+        }
+    }
+
     pub(crate) fn class(self) -> &'static str {
         match self {
             Severity::Neutral => "f-ink",
@@ -72,6 +85,15 @@ pub(crate) fn fitted(pen: Pen, at: (f64, f64), room: f64, text: &str) -> String 
 }
 
 impl Cover {
+    /// Internal: the cover of a run, which may have another title. It says that it is simulated.
+    #[doc(hidden)]
+    pub fn of(synopsis: Synopsis, title: Option<&str>, lang: Lang) -> Cover {
+        let Synopsis { title: own, release, verdict, settings } = synopsis;
+        let verdict = verdict.into_iter().map(|(text, tone)| (text, Severity::of(tone))).collect();
+        let release = format!("{} · {release}", highwater_words::tour(lang).simulated("Highwater"));
+        Cover { title: title.map_or(own, str::to_owned), release, verdict, settings }
+    }
+
     /// Internal: puts a sentence on an earlier run right below the verdict's first.
     #[doc(hidden)]
     pub fn compare(&mut self, sentence: String) {
@@ -80,7 +102,7 @@ impl Cover {
 
     /// The markup of the heading, and where it ends.
     pub(crate) fn heading(&self) -> (String, f64) {
-        let release = Pen { size: 18.0, ..Pen::new("f-muted").anchored(Anchor::End) };
+        let release = Pen { size: 15.0, ..Pen::new("f-muted").anchored(Anchor::End) };
         let mut out = release.write((WIDTH - MARGIN, 44.0), &self.release);
         let room = ROOM - release.width(&self.release) - 12.0;
         out += &fitted(Pen::new("f-ink").bold(28.0), (MARGIN, 44.0), room, &self.title);

@@ -38,6 +38,7 @@
 
 mod account;
 mod animation;
+mod card;
 mod charts;
 #[doc(hidden)]
 pub mod claims;
@@ -72,6 +73,8 @@ mod words;
 
 pub use account::Account;
 pub use animation::animation;
+#[doc(hidden)]
+pub use card::{Card, CardTexts, FilmFrame, Viewpoint};
 pub use charts::overlay::OverviewRow;
 #[doc(hidden)]
 pub use charts::{Extras, Ghost};

@@ -1,8 +1,10 @@
 //! A picture as a standalone SVG document.
 
 mod attributes;
+pub(crate) mod clock;
 pub(crate) mod cluster;
 mod heading;
+mod origin;
 mod still;
 mod style;
 
@@ -15,6 +17,8 @@ use std::fmt::Write;
 #[doc(hidden)]
 pub use cluster::{cluster, styled};
 pub use heading::Heading;
+#[doc(hidden)]
+pub use origin::with_origin;
 #[doc(hidden)]
 pub use still::{Still, figure};
 

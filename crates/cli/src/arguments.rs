@@ -77,7 +77,7 @@ pub enum Command {
     Open(Open),
     /// Explain a run's losses and outages; with --all, every election and ISR change too
     Why(Why),
-    /// Draw a run as an SVG picture
+    /// Draw a run as an SVG, PNG or GIF
     Render(Render),
     /// Check the scripts in documents, and draw their pictures
     Docs(Docs),
@@ -395,32 +395,33 @@ pub enum Codec {
 pub struct Render {
     /// Script to read, or a file or folder with a cluster's logs
     pub file: String,
-    /// SVG file to write; `-` prints it
+    /// File to write, ending in .svg, .png or .gif; `-` prints an SVG
     #[arg(short, long, value_name = "FILE")]
     pub output: PathBuf,
-    /// What to draw
-    #[arg(long, value_enum, default_value_t = View::Charts)]
-    pub view: View,
+    /// What to draw [default: charts in an SVG, the card in a PNG or a GIF]
+    #[arg(long, value_enum)]
+    pub view: Option<View>,
     /// Leave out heartbeats and empty fetches, with --view messages
     #[arg(long)]
     pub no_routine: bool,
     /// Show brokers by partitions in a slide or an animation
     #[arg(long)]
     pub all_partitions: bool,
-    /// Instant of --view cluster, e.g. 8s [default: that of the worst harm, or the end]
+    /// Instant of the cluster or the card, e.g. 8s [default: that of the worst harm, or the end]
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub at: Option<Time>,
-    /// Title of a slide or an animation [default: the script's]
+    /// Title of a card, a slide or an animation [default: the script's]
     #[arg(long, value_name = "TEXT")]
     pub title: Option<String>,
-    /// Width of the picture in pixels
-    #[arg(long, default_value_t = 960)]
-    pub width: u32,
+    /// Width of the picture in pixels; a PNG has twice as many [default: 960; 1024 for the card,
+    /// and 1280 for a GIF]
+    #[arg(long)]
+    pub width: Option<u32>,
     /// Colours of the picture
     #[arg(long, value_enum, default_value_t = Colours::Auto)]
     pub theme: Colours,
-    /// Partition to draw, e.g. orders/0 [default: the first; in a slide or an animation, the one
-    /// that fared worst]. With --view messages also several,
+    /// Partition to draw, e.g. orders/0 [default: the first; in a card, a slide or an animation,
+    /// the one that fared worst]. With --view messages also several,
     /// e.g. orders/0,orders/1, or a whole topic
     #[arg(long, value_name = "TOPIC/N", value_delimiter = ',')]
     pub partition: Vec<String>,
@@ -433,7 +434,7 @@ pub struct Render {
     /// Use this seed instead of the script's
     #[arg(long, value_name = "N")]
     pub seed: Option<u64>,
-    /// An earlier script, whose run the charts or the slide show as a ghost
+    /// An earlier script, whose run the charts, the card or the slide show as a ghost
     #[arg(long, value_name = "FILE")]
     pub before: Option<String>,
 }
@@ -476,12 +477,14 @@ pub enum View {
     Animation,
     /// The cluster at one instant: all partitions, unless --partition names one
     Cluster,
+    /// Title, verdict, cluster, charts and note at one instant; as a GIF, it plays
+    Card,
 }
 
 /// Colours of a drawing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 pub enum Colours {
-    /// Light or dark, like the reader's system; light for a slide or an animation
+    /// Light or dark, like the reader's system; light for a slide, an animation, a PNG or a GIF
     Auto,
     /// Dark on light
     Light,

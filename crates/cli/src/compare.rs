@@ -2,11 +2,14 @@
 
 use crate::arguments::Compare;
 use crate::failure::Failure;
+use crate::render::{carried, output};
 use crate::{Answer, json, render, run, source};
 use highwater_chart::{Chart, Options, SchemeRow, svg};
 use highwater_compare::{Comparison, table};
 use highwater_report::ComparisonReport;
 use highwater_scenario::Lang;
+use highwater_scenario::link::View;
+use highwater_scenario::link::picture::svg_with;
 use highwater_sim::{Recording, Run, Schedule};
 use std::io::Write;
 
@@ -21,7 +24,10 @@ pub fn run(options: &Compare, lang: Lang, out: &mut impl Write) -> Answer {
     if let Some(file) = &options.svg {
         let picture_options = Options { width, language: lang, ..Options::default() };
         let drawing = draw(&comparison, run.schedule(), &picture_options, lang);
-        render::save(&svg::render(&drawing, options.theme.into()), file, &options.file, out)?;
+        let theme = options.theme.into();
+        let drawing = svg::with_origin(&svg::render(&drawing, theme), theme, lang);
+        let fragment = carried::fragment((&source, None), options.seed, &View::default())?;
+        output::save_svg(&svg_with(&drawing, &fragment), file, &options.file, out)?;
     }
     if options.json {
         json::write(&ComparisonReport::new(&comparison, run.schedule(), lang), out)?;

@@ -3,6 +3,7 @@
 use crate::arguments::Colours;
 use crate::failure::Failure;
 use crate::paint::Paint;
+use crate::render::{carried, output};
 use crate::run::{self, Ran};
 use crate::source::{self, Source};
 use crate::{Answer, json, pictures, render, table};
@@ -11,6 +12,8 @@ use highwater_chart::{Account, Cache, Chart, Extras, Ghost, Options, svg};
 use highwater_explain::contrast::{Contrast, Row, Side};
 use highwater_report::diff::DiffReport;
 use highwater_scenario::Lang;
+use highwater_scenario::link::View;
+use highwater_scenario::link::picture::svg_with;
 use highwater_sim::{Ledger, Outcome, Recording, Run};
 use std::cmp::Ordering;
 use std::io::{self, Write};
@@ -81,8 +84,11 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
     let earlier = Earlier::new(&before, (&after, &run), options.seed)?;
     if let Some(file) = &options.svg {
         let drawing = draw(options, &run, &earlier, lang)?;
-        render::refuse_input(file, &options.before)?;
-        render::save(&pictures::marked_as_custom(&drawing), file, later, out)?;
+        let drawing =
+            svg::with_origin(&pictures::marked_as_custom(&drawing), options.theme.into(), lang);
+        let fragment = carried::fragment((&after, Some(&before)), options.seed, &View::default())?;
+        output::refuse_input(file, &options.before)?;
+        output::save_svg(&svg_with(&drawing, &fragment), file, later, out)?;
     }
     if options.json {
         json::write(&DiffReport::new(&earlier.contrast, lang), out)?;

@@ -106,6 +106,19 @@ pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), 
     }
 }
 
+/// The same for a result that is no text.
+pub fn output_bytes(path: &Path, new: &[u8], is_ours: fn(&[u8]) -> bool) -> Result<(), WriteError> {
+    match fs::metadata(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => create(path, new),
+        Err(error) => Err(error.into()),
+        Ok(metadata) if !metadata.is_file() => Ok(UntilClosed(File::create(path)?).write_all(new)?),
+        Ok(_) => match fs::read(path)? {
+            old if old.is_empty() || is_ours(&old) => replace(path, new, &old),
+            _ => Err(WriteError::Foreign),
+        },
+    }
+}
+
 /// The same for a result that may not fit into memory. If the tool is killed meanwhile, a part of
 /// it stays, so it needs a checksum.
 pub fn output_in_parts(

@@ -5,12 +5,13 @@ mod summary;
 
 pub use files::has_logs;
 
-use crate::arguments::{Colours, Render};
+use crate::arguments::Render;
 use crate::failure::Failure;
+use crate::render::output::{Still, save_svg};
 use crate::terminal::{self, Output};
 use crate::{Answer, json, pictures, render};
 use clap::Args;
-use highwater_chart::{Options, svg};
+use highwater_chart::{Options, Sheet, Theme, svg};
 use highwater_incident::{Bound, Incident, Replay};
 use highwater_scenario::Lang;
 use highwater_words::texts;
@@ -63,8 +64,8 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
     let incident = Incident::of(logs).ok_or_else(|| Failure::new(message, help))?;
     if let Some(file) = &options.svg {
         let picture = Options { language: lang, ..Options::default() };
-        let drawing = draw(&incident, options.partition.as_deref(), &picture, Colours::Auto)?;
-        render::save(&drawing, file, &options.files[0], out)?;
+        let drawing = draw(&incident, options.partition.as_deref(), &picture, Theme::Auto)?;
+        save_svg(&drawing, file, &options.files[0], out)?;
     }
     if options.script {
         let replay = replay(&incident, lang)?;
@@ -91,7 +92,7 @@ fn draw(
     incident: &Incident,
     partition: Option<&str>,
     options: &Options,
-    theme: Colours,
+    theme: Theme,
 ) -> Result<String, Failure> {
     let charts = incident.charts();
     let picture = charts.picture(partition, options).ok_or_else(|| {
@@ -104,7 +105,7 @@ fn draw(
             None => no_states(options.language),
         }
     })?;
-    Ok(pictures::marked_as_custom(&svg::render(&picture, theme.into())))
+    Ok(pictures::marked_as_custom(&svg::render(&picture, theme)))
 }
 
 /// The incident in a folder or a log that another command was given in place of a script. `None`
@@ -134,9 +135,6 @@ pub fn in_place_of_script(argument: &str, lang: Lang) -> Result<Option<String>, 
 
 /// `highwater render` for logs. Its times count from the first known line.
 pub fn render(incident: &Incident, options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
-    if options.partition.len() > 1 {
-        return Err(Failure::new("charts show a single partition", "name one partition"));
-    }
     let charts = incident.charts();
     let (from, to) = charts.window();
     let from = options.from.map_or(from, |time| charts.after_start(time));
@@ -145,10 +143,14 @@ pub fn render(incident: &Incident, options: &Render, lang: Lang, out: &mut impl 
         let help = "they count from the first known line; `highwater incident` takes clock times";
         return Err(Failure::new("--from is not before --to", help));
     }
-    let (width, window) = (render::width(options.width)?, Some((from, to)));
+    let (width, window) = (render::width(options.width.unwrap_or(Sheet::WIDTH))?, Some((from, to)));
     let picture = Options { width, window, language: lang, ..Options::default() };
     let partition = options.partition.first().map(String::as_str);
-    let drawing = draw(incident, partition, &picture, options.theme)?;
-    render::save(&drawing, &options.output, &options.file, out)?;
+    let drawing = draw(incident, partition, &picture, render::theme(options))?;
+    Still { svg: &drawing, fragment: "", pixels: None }.save(
+        &options.output,
+        &options.file,
+        out,
+    )?;
     Ok(true)
 }

@@ -36,6 +36,7 @@ mod odds;
 mod open;
 mod page;
 mod paint;
+mod painter;
 mod pictures;
 mod presets;
 mod progress;

@@ -1,5 +1,6 @@
 //! Tells Highwater's SVG files from other people's, and from each other.
 
+use highwater_chart::{Theme, svg};
 use highwater_words::{Lang, texts};
 
 const OURS: &str = " class=\"hwc\"";
@@ -17,9 +18,19 @@ pub fn is_ours(svg: &str) -> bool {
     root(svg).contains(OURS)
 }
 
-/// The same, or a picture of the cluster or of a figure.
+/// The same, or a card, or a picture of the cluster or of a figure.
 pub fn is_rendered(svg: &str) -> bool {
-    is_ours(svg) || root(svg).contains(" id=\"hw-cluster\"") || root(svg).contains(FIGURE)
+    let others = [" id=\"hw-card\"", " id=\"hw-cluster\"", FIGURE];
+    is_ours(svg) || others.iter().any(|id| root(svg).contains(id))
+}
+
+/// Whether a file has this drawing, with the line and the script that `highwater render` adds.
+pub fn is_rendering_of(file: &str, drawing: &str) -> bool {
+    Lang::ALL.iter().any(|(lang, _)| {
+        let whole = svg::with_origin(drawing, Theme::Auto, *lang);
+        let rest = whole.strip_suffix("</svg>\n").and_then(|start| file.strip_prefix(start));
+        rest.is_some_and(|rest| rest.starts_with("<metadata ") && rest.lines().count() == 2)
+    })
 }
 
 /// Marks a picture for which someone chose a time, a partition, a seed or a theme.

@@ -5,9 +5,10 @@ use std::io::{self, IsTerminal};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{LazyLock, Mutex, Once, OnceLock};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 const DELAY: Duration = Duration::from_secs(1);
+const LINES_DELAY: Duration = Duration::from_secs(3);
 const TICK: Duration = Duration::from_millis(100);
 
 static BAR: LazyLock<ProgressBar> = LazyLock::new(ProgressBar::hidden);
@@ -93,6 +94,35 @@ pub fn map<T: Send>(label: &'static str, jobs: usize, work: impl Fn(usize) -> T 
     highwater_trials::pool::map((0..jobs).inspect(|number| stage.set(*number as u64)), work)
 }
 
+/// The same for work that can take minutes in CI. Without a terminal, a line tells each tenth once
+/// the work has taken some seconds.
+pub fn map_aloud<T: Send>(
+    lang: highwater_words::Lang,
+    label: &'static str,
+    jobs: usize,
+    work: impl Fn(usize) -> T + Sync,
+) -> Vec<T> {
+    let (began, finished) = (Instant::now(), Mutex::new(0));
+    map(label, jobs, |number| {
+        let result = work(number);
+        if let Ok(mut done) = finished.lock() {
+            *done += 1;
+            let is_due = !io::stderr().is_terminal() && began.elapsed() > LINES_DELAY;
+            if let Some(percent) = tenth_reached(*done, jobs).filter(|_| is_due) {
+                let line = highwater_words::progress(lang).share(label, &percent.to_string());
+                crate::terminal::complain(&format!("{line}\n"));
+            }
+        }
+        result
+    })
+}
+
+/// In percent, if the last job that is done has completed a tenth.
+fn tenth_reached(done: usize, jobs: usize) -> Option<usize> {
+    let tenths = |done: usize| done * 10 / jobs;
+    (tenths(done) > tenths(done - 1)).then(|| tenths(done) * 10)
+}
+
 fn spin() {
     show(WORKING.get().copied().unwrap_or_default(), "{spinner} {msg} {elapsed}");
 }
@@ -100,4 +130,11 @@ fn spin() {
 fn show(label: &'static str, template: &str) {
     BAR.set_style(ProgressStyle::with_template(template).expect("the template is valid"));
     BAR.set_message(label);
+}
+
+#[test]
+fn each_tenth_is_told_once() {
+    let told = |jobs| Vec::from_iter((1..=jobs).filter_map(|done| tenth_reached(done, jobs)));
+    assert_eq!(told(217), [10, 20, 30, 40, 50, 60, 70, 80, 90, 100]);
+    assert_eq!(told(3), [30, 60, 100]);
 }

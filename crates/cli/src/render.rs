@@ -1,94 +1,169 @@
-//! `highwater render`: draws a run as an SVG.
+//! `highwater render`: draws a run as an SVG, a PNG or a GIF.
 
-pub mod covered;
+mod card;
+pub mod carried;
+mod covered;
+pub mod output;
 
 use crate::arguments::{Colours, Render, View};
 use crate::diff::Earlier;
 use crate::failure::Failure;
 use crate::source::Source;
-use crate::{Answer, files, incident, pictures, run, source};
+use crate::{Answer, incident, pictures, run, source};
 use highwater_chart::{
-    Account, Cache, Chart, ClusterPicture, Extras, Options, Selection, SpaceTime, first_partition,
-    svg,
+    Account, Cache, Chart, ClusterPicture, Extras, Options, Selection, Sheet, SpaceTime, Theme,
+    first_partition, svg,
 };
 use highwater_explain::message::figures::count;
 use highwater_protocol::{PartitionId, Time};
+use highwater_scenario::link::{self, Window};
 use highwater_scenario::wall::WallClock;
 use highwater_scenario::{Lang, Names};
 use highwater_sim::{PartitionHistory, Recording, Run};
+use output::{Format, Still};
 use std::io::Write;
-use std::path::Path;
 
 pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
-    check_options(options)?;
-    if options.view == View::Charts
+    output::refuse_input(&options.output, &options.file)?;
+    let format = Format::of(&options.output)?;
+    let view = view(options, format)?;
+    if options.view.map_or(format != Format::Gif, |view| view == View::Charts)
         && let Some(incident) = incident::read_if_logs(&options.file, lang)?
     {
+        check_options(options, View::Charts, format)?;
         return incident::render(&incident, options, lang, out);
     }
     let source = source::read(&options.file, lang)?;
     let ran = run::ran(&source, options.seed, Recording::History, run::Checks::Rest)?;
     let run = &ran.run;
-    let earlier = earlier(options, &source, run)?;
+    let before = before(options, view, &source)?;
+    let earlier = before.as_ref().map(|it| Earlier::new(it, (&source, run), options.seed));
+    let earlier = earlier.transpose()?;
     let clock = WallClock::of(&source.text);
     let wall = clock.as_ref().map(|clock| |time| clock.at(time));
     let wall = wall.as_ref().map(|wall| wall as &dyn Fn(Time) -> Time);
     let extras = Extras { ghost: earlier.as_ref().map(Earlier::ghost), wall, ..Extras::default() };
-    let picture_options = Options {
-        width: width(options.width)?,
+    let beside = (extras, earlier.as_ref().map(|it| it.contrast.in_one_line(lang)));
+    let picture = Options {
+        width: width(options.width.unwrap_or(Sheet::WIDTH))?,
         partition: partition(options.partition.first().map(String::as_str), run)?,
         window: window(options, run)?,
         language: lang,
         ..Options::default()
     };
-    let written = |picture: Chart| {
-        let drawing = svg::render(&picture, options.theme.into());
-        let is_usual = picture_options.partition == first_partition(run.history())
-            && (options.partition.is_empty() || !ClusterPicture::has_several(run))
-            && picture_options.window.is_none()
-            && options.seed.is_none()
-            && earlier.is_none()
-            && options.theme == Colours::Auto;
-        if is_usual { drawing } else { pictures::marked_as_custom(&drawing) }
-    };
-    let drawing = match options.view {
-        View::Messages => {
-            let partitions = partitions(&options.partition, run)?;
-            written(messages(run, &picture_options, &partitions, !options.no_routine)?)
+    let (mut time, mut chosen) = (options.at, picture.partition);
+    let svg = match view {
+        View::Card => {
+            let card = card::Drawn::new(options, (&source, &ran), &picture, beside)?;
+            if format == Format::Gif {
+                return card.save_gif(options, &source).map(|()| true);
+            }
+            (time, chosen) = (Some(card.time), card.partition);
+            card.still()
         }
-        _ if options.partition.len() > 1 => {
-            let help = "name one partition, or use --view messages";
-            return Err(Failure::new("charts show a single partition", help));
-        }
-        View::Charts => {
-            let (account, cache) = (Account::of(run), &mut Cache::default());
-            let extras = Extras { is_whole: options.partition.is_empty(), ..extras };
-            written(Chart::with_extras((run, &account), &picture_options, cache, extras))
-        }
-        View::Cluster => cluster(options, run, &picture_options)?,
         View::Slide | View::Animation => {
-            let compared = earlier.as_ref().map(|it| it.contrast.in_one_line(lang));
-            covered::draw(options, &source.text, &ran, &picture_options, (extras, compared))?
+            covered::draw(options, &source.text, &ran, &picture, beside)?
         }
+        _ => svg::with_origin(&plain(options, view, run, &picture, extras)?, theme(options), lang),
     };
-    save(&drawing, &options.output, &options.file, out)?;
+    let is_named = view == View::Card || options.partition.len() == 1;
+    let shown = linked(run, time, is_named.then_some(chosen), options.partition.is_empty());
+    let window = picture.window.map(|(from, to)| Window { from, to }.to_string());
+    let fragment = carried::fragment((&source, before.as_ref()), options.seed, &shown)?;
+    let (svg, fragment) = (&svg, &(fragment + &window.unwrap_or_default()));
+    let pixels = options.width.map(|width| 2 * width);
+    Still { svg, fragment, pixels }.save(&options.output, &options.file, out)?;
     Ok(true)
 }
 
+/// What the link of a picture opens.
+fn linked(run: &Run, time: Option<Time>, of: Option<PartitionId>, is_whole: bool) -> link::View {
+    let own = of.filter(|_| ClusterPicture::has_several(run));
+    let selection = own.and_then(|partition| {
+        let own = run.history().partition(partition)?;
+        let name = Names::new(run.schedule()).partition(own);
+        let topic = name.rsplit_once('/')?.0.to_owned();
+        Some(link::Selection { topic, partition: own.index, broker: None })
+    });
+    let charts = Vec::from_iter((is_whole && selection.is_some()).then(|| "cluster".to_owned()));
+    link::View { time, selection, charts, ..link::View::default() }
+}
+
+/// Pixels can't follow their reader's system.
+pub fn theme(options: &Render) -> Theme {
+    match (options.theme, Format::of(&options.output)) {
+        (Colours::Auto, Ok(Format::Png | Format::Gif)) => Theme::Light,
+        (colours, _) => colours.into(),
+    }
+}
+
+/// The view to draw, if the options go with it.
+fn view(options: &Render, format: Format) -> Result<View, Failure> {
+    let view = match (options.view, format) {
+        (None, Format::Svg) => View::Charts,
+        (None, _) | (Some(View::Animation), Format::Gif) => View::Card,
+        (Some(view), _) => view,
+    };
+    check_options(options, view, format).map(|()| view)
+}
+
 /// Refuses options that the view would ignore.
-fn check_options(options: &Render) -> Result<(), Failure> {
-    if options.title.is_some() && !matches!(options.view, View::Slide | View::Animation) {
-        let help = "add --view slide or --view animation";
-        return Err(Failure::new("only a slide or an animation takes a title", help));
-    }
-    if options.at.is_some() && options.view != View::Cluster {
-        return Err(Failure::new("only the cluster is drawn at an instant", "add --view cluster"));
-    }
-    if options.all_partitions && matches!(options.view, View::Charts | View::Messages) {
-        let help = "add --view cluster, --view slide or --view animation";
-        return Err(Failure::new("this view has no picture of the cluster", help));
-    }
-    Ok(())
+fn check_options(options: &Render, view: View, format: Format) -> Result<(), Failure> {
+    let has_title = matches!(view, View::Card | View::Slide | View::Animation);
+    let (message, help) = match (view, format) {
+        (View::Animation, Format::Png) => ("a PNG can't play", "end the name with .gif or .svg"),
+        (_, Format::Gif) if view != View::Card => {
+            ("only the card plays as a GIF", "leave --view out, or end the name with .png or .svg")
+        }
+        (View::Card, Format::Svg) if options.width.is_some() => {
+            ("the card has one width as an SVG", "leave --width out, or write a PNG")
+        }
+        _ if options.title.is_some() && !has_title => (
+            "only a card, a slide or an animation takes a title",
+            "add --view card, --view slide or --view animation",
+        ),
+        _ if options.at.is_some() && !matches!(view, View::Cluster | View::Card) => (
+            "only the cluster and the card are drawn at an instant",
+            "add --view cluster or --view card",
+        ),
+        (View::Charts | View::Messages, _) if options.all_partitions => (
+            "this view has no picture of the cluster",
+            "add --view cluster, --view slide or --view animation",
+        ),
+        _ if options.partition.len() > 1 && view != View::Messages => {
+            ("charts show a single partition", "name one partition, or use --view messages")
+        }
+        _ => return Ok(()),
+    };
+    Err(Failure::new(message, help))
+}
+
+/// The charts, the messages or the cluster, without a title.
+fn plain(
+    asked: &Render,
+    view: View,
+    run: &Run,
+    options: &Options,
+    extras: Extras,
+) -> Result<String, Failure> {
+    let chart = match view {
+        View::Cluster => return cluster(asked, run, options),
+        View::Messages => {
+            messages(run, options, &partitions(&asked.partition, run)?, !asked.no_routine)?
+        }
+        _ => {
+            let extras = Extras { is_whole: asked.partition.is_empty(), ..extras };
+            Chart::with_extras((run, &Account::of(run)), options, &mut Cache::default(), extras)
+        }
+    };
+    let drawing = svg::render(&chart, theme(asked));
+    let is_usual = options.partition == first_partition(run.history())
+        && (asked.partition.is_empty() || !ClusterPicture::has_several(run))
+        && options.window.is_none()
+        && asked.seed.is_none()
+        && extras.ghost.is_none()
+        && asked.theme == Colours::Auto;
+    Ok(if is_usual { drawing } else { pictures::marked_as_custom(&drawing) })
 }
 
 fn cluster(asked: &Render, run: &Run, options: &Options) -> Result<String, Failure> {
@@ -105,20 +180,19 @@ fn cluster(asked: &Render, run: &Run, options: &Options) -> Result<String, Failu
     if time > run.now() {
         return Err(run::beyond_end(time, run.now()));
     }
-    Ok(svg::cluster((&flow, run), time, options, asked.theme.into()))
+    Ok(svg::cluster((&flow, run), time, options, theme(asked)))
 }
 
-/// The run to draw as a ghost. Only the charts and the slide have one.
-fn earlier(options: &Render, source: &Source, run: &Run) -> Result<Option<Earlier>, Failure> {
-    if !matches!(options.view, View::Charts | View::Slide) {
+/// The script of the run to draw as a ghost. Only the charts, the card and the slide have one.
+fn before(options: &Render, view: View, source: &Source) -> Result<Option<Source>, Failure> {
+    if !matches!(view, View::Charts | View::Card | View::Slide) {
         let refusal = || {
             Failure::new("this view can't show an earlier run", "use --view charts or --view slide")
         };
         return options.before.as_ref().map_or(Ok(None), |_| Err(refusal()));
     }
-    options.before.iter().try_for_each(|before| refuse_input(&options.output, before))?;
-    let before = source::earlier(source, options.before.as_deref())?;
-    before.map(|before| Earlier::new(&before, (source, run), options.seed)).transpose()
+    options.before.iter().try_for_each(|before| output::refuse_input(&options.output, before))?;
+    source::earlier(source, options.before.as_deref())
 }
 
 fn messages(
@@ -133,23 +207,6 @@ fn messages(
         let help = format!("use --from and --to to choose a time with at most {most}");
         Failure::new(format!("{} messages are too many to draw", count(messages)), help)
     })
-}
-
-/// Writes a drawing of the script that the argument `input` names.
-pub fn save(drawing: &str, file: &Path, input: &str, out: &mut impl Write) -> Result<(), Failure> {
-    if file.as_os_str() == "-" {
-        return Ok(out.write_all(drawing.as_bytes())?);
-    }
-    refuse_input(file, input)?;
-    files::output(file, drawing, pictures::is_rendered).map_err(|error| error.about(file))
-}
-
-pub fn refuse_input(file: &Path, input: &str) -> Result<(), Failure> {
-    if file.is_file() && same_file::is_same_file(file, input).unwrap_or(false) {
-        let message = format!("can't write {}: it is the script", file.display());
-        return Err(Failure::new(message, "name another file, such as chart.svg"));
-    }
-    Ok(())
 }
 
 pub fn width(width: u32) -> Result<u32, Failure> {

@@ -8,13 +8,13 @@ mod preview;
 mod single;
 
 use crate::failure::Failure;
+use crate::painter::Painter;
 use crate::{Answer, page, progress, terminal};
 use clap::{Args, ValueEnum};
 use folder::{Files, Folder};
 use highwater_explain::message::figures::count;
 use highwater_scenario::{Lang, link};
 use highwater_words::texts;
-use preview::Painter;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
@@ -27,7 +27,7 @@ pub struct Arguments {
     #[arg(long, value_name = "URL", value_parser = base)]
     base: Option<String>,
     /// Write only this part into the folder; what an earlier call wrote stays
-    #[arg(long, value_name = "PART", value_enum, conflicts_with = "base")]
+    #[arg(long, value_name = "PART", value_enum)]
     only: Option<Part>,
     /// Write the playground as one HTML file that opens offline, instead of a folder
     #[arg(long, value_name = "FILE.html", conflicts_with_all = ["folder", "base", "only"])]
@@ -41,6 +41,8 @@ pub struct Arguments {
 enum Part {
     /// high-water.js and its engine
     Figures,
+    /// The playground and high-water.js, without the pages about examples and errors
+    Playground,
 }
 
 const FIGURE_SCRIPT: &str = "high-water.js";
@@ -71,10 +73,31 @@ pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
         return single::run(file, options.script.as_deref(), lang, out);
     }
     let root = options.folder.as_deref().expect("clap requires it without --single");
+    let base = options.base.as_deref().or(link::public());
     match options.only {
+        Some(Part::Figures) if options.base.is_some() => {
+            let help = "leave --base out, or use --only playground";
+            Err(Failure::new("figures have no address of their own", help))
+        }
         Some(Part::Figures) => figures(root, lang, out),
-        None => whole(root, options.base.as_deref().or(link::public()), lang, out),
+        Some(Part::Playground) => small(root, base, lang, out),
+        None => whole(root, base, lang, out),
     }
+}
+
+fn small(root: &Path, base: Option<&str>, lang: Lang, out: &mut impl Write) -> Answer {
+    let (x, folder) = (texts(lang).site, Folder::open(root)?);
+    let painter = base.map(|_| Painter::new());
+    // Links don't lead through earlier pages: their previews can be of another version's runs.
+    folder.add(&playground(base, painter.as_ref(), false)?)?;
+    writeln!(out, "{}", x.playground(&root.display().to_string()))?;
+    if folder.has(&html::list_of_examples()) {
+        writeln!(out, "{}", x.pages_stay)?;
+    }
+    if painter.is_some_and(|it| !it.can_write(Lang::En)) {
+        terminal::complain(&format!("{}\n", x.no_font));
+    }
+    Ok(true)
 }
 
 fn figures(root: &Path, lang: Lang, out: &mut impl Write) -> Answer {
@@ -100,11 +123,11 @@ fn figures(root: &Path, lang: Lang, out: &mut impl Write) -> Answer {
 
 fn whole(root: &Path, base: Option<&str>, lang: Lang, out: &mut impl Write) -> Answer {
     let (x, folder) = (texts(lang).site, Folder::open(root)?);
-    let mut files = playground(base)?;
+    let painter = base.map(|_| Painter::new());
+    let mut files = playground(base, painter.as_ref(), true)?;
     // Drawing takes a while, so the likeliest reason to refuse is looked for first.
     folder.check(&files)?;
     progress::start(lang);
-    let painter = base.map(|_| Painter::new());
     let pages = pages::add(&mut files, base, painter.as_ref(), lang)?;
     let removed = folder.write(&files)?;
     progress::end();
@@ -124,18 +147,27 @@ fn whole(root: &Path, base: Option<&str>, lang: Lang, out: &mut impl Write) -> A
     Ok(true)
 }
 
-/// The files of the page, with the article. The document says that the pages are beside it.
-fn playground(base: Option<&str>) -> Result<Files, Failure> {
+/// The files of the page, with the article. The document says whether the pages are beside it.
+fn playground(
+    base: Option<&str>,
+    painter: Option<&Painter>,
+    has_pages: bool,
+) -> Result<Files, Failure> {
     let named = |file: &include_dir::File| {
         (file.path().to_string_lossy().into_owned(), file.contents().to_vec())
     };
     let mut files: Files = page::files()?.files().map(named).collect();
     let articles = Lang::ALL.map(|(lang, _)| texts(lang).page.article_address);
     let heads = articles.map(|name| (name, html::article_head(name, base)));
-    for (name, head) in heads.into_iter().chain([("index.html", html::playground_head(base))]) {
+    let own = ("index.html", html::playground_head(base, has_pages));
+    for (name, head) in heads.into_iter().chain([own]) {
         let Some(document) = files.get_mut(name) else { continue };
         let head = format!("</title>{head}");
         *document = String::from_utf8_lossy(document).replacen("</title>", &head, 1).into_bytes();
+    }
+    if let Some(painter) = painter {
+        let card = preview::card("A Kafka simulator", texts(Lang::En).site.preview, Lang::En);
+        files.insert(preview::GENERAL.to_owned(), painter.png(&card, Some(preview::SIZE.0))?);
     }
     Ok(files)
 }

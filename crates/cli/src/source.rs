@@ -5,9 +5,10 @@ use crate::files::{self, ReadError, TextFile};
 use crate::import::Gathered;
 use crate::{import, incident, progress, terminal};
 use highwater_import::Failure as ExampleFailure;
-use highwater_scenario::link::{self, View, is_link};
+use highwater_scenario::link::{self, View, is_link, picture};
 use highwater_scenario::{Lang, presets, secrets, text};
 use std::borrow::Cow;
+use std::fs::File;
 use std::io;
 use std::path::Path;
 
@@ -79,6 +80,9 @@ pub fn read_for_search(argument: &str, lang: Lang) -> Result<Source, Failure> {
 }
 
 fn read_or_import(argument: &str, failure: ExampleFailure, lang: Lang) -> Result<Source, Failure> {
+    if let Some(source) = of_picture(argument, lang)? {
+        return Ok(source);
+    }
     if let Some(source) = of_logs(argument, lang)? {
         return Ok(source);
     }
@@ -94,6 +98,24 @@ fn read_or_import(argument: &str, failure: ExampleFailure, lang: Lang) -> Result
     // Without a `file`, no command writes the script over what was imported.
     let source = Source::new(&format!("<import {name}>"), script, lang);
     Ok(Source { imported_from: (argument != "-").then(|| argument.to_owned()), ..source })
+}
+
+/// The script that a picture carries, if `argument` names a picture.
+fn of_picture(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
+    let read = |file| files::read_at_most(file, text::FILE_MAX).ok().flatten();
+    let file = Path::new(argument).is_file().then(|| File::open(argument).ok()).flatten();
+    match file.and_then(read).and_then(|bytes| picture::fragment_in(&bytes)) {
+        None => Ok(None),
+        Some(Ok(fragment)) => {
+            let source = from_link(&fragment, &format!("the script in {argument}"), lang)?;
+            progress::start(lang);
+            Ok(Some(Source { name: argument.to_owned(), ..source }))
+        }
+        Some(Err(error)) => {
+            let (reason, help) = (error.message(lang), error.help(lang));
+            Err(Failure::new(format!("can't read {argument}: {reason}"), help))
+        }
+    }
 }
 
 /// The replay of an incident, if `argument` names logs.
@@ -127,6 +149,8 @@ pub fn read_as_written(argument: &str, lang: Lang) -> Result<Source, Failure> {
     } else if argument == "-" {
         let text = files::read_text(io::stdin().lock()).map_err(|it| it.about("<stdin>", lang))?;
         or_its_link(Source::new("<stdin>", text.normalized(), lang))?
+    } else if let Some(source) = of_picture(argument, lang)? {
+        source
     } else {
         let file = TextFile::read(Path::new(argument)).map_err(|error| match error {
             ReadError::Io(error) => cannot_read(argument, &error),

@@ -22,6 +22,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("report", "protocol sim scenario compare explain"),
     ("lesson", "words protocol sim scenario explain report"),
     ("chart", "words protocol sim explain"),
+    ("image", "scenario"),
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),
     ("conformance", "protocol sim trials scenario"),
@@ -36,14 +37,14 @@ const ALLOWED: &[(&str, &str)] = &[
     (
         "cli",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident conformance live wasm trials",
+         lookup incident conformance live wasm trials image",
     ),
     ("web-messages", "words protocol scenario explain lesson chart"),
     (
         "web-engine",
         "words protocol sim scenario search compare explain report lesson chart web-messages",
     ),
-    ("web-readers", "words protocol scenario import chart lookup incident web-messages"),
+    ("web-readers", "words protocol scenario import chart image lookup incident web-messages"),
     ("web", "words protocol web-messages"),
     ("bench", "words protocol sim scenario import search explain report incident"),
     ("api", ""),

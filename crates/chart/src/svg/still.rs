@@ -1,13 +1,13 @@
 //! The picture that stands for a figure where it can't run, and until it does.
 
+use super::clock::clock;
 use super::cluster::styled;
 use super::{Num, Theme, render};
 use crate::cover::Severity;
 use crate::figure::Figure;
-use crate::look::{LARGE, SMALL};
+use crate::look::LARGE;
 use crate::options::Options;
-use crate::picture::sketch::{Pen, path, rounded};
-use crate::shapes::{Anchor, Chart, Class, Rect};
+use crate::picture::sketch::Pen;
 use highwater_protocol::Time;
 use highwater_sim::Run;
 
@@ -53,7 +53,7 @@ impl Still {
         let height = figure.natural_height(run, width);
         let cluster = figure.cluster(run, self.time, (width, height));
         let mut chart = figure.timeline(run, (width, None), id);
-        let clock = clock(&mut chart, self.time.min(run.now()));
+        let clock = clock(&mut chart, self.time.min(run.now()), None);
         let below = top + f64::from(height) + GAP;
         let markup = format!(
             "{texts}<g transform=\"translate(0 {})\">{cluster}</g>\n\
@@ -81,30 +81,4 @@ impl Still {
         }
         (markup, if y > 0.0 { y + GAP } else { y })
     }
-}
-
-/// A line that passes behind the chart's labels, and a pill that replaces those of its axis.
-fn clock(chart: &mut Chart, time: Time) -> String {
-    let (x, bottom) = (chart.axis.x_clamped(time), chart.axis_y());
-    let pen = Pen::new("f-on").bold(SMALL).anchored(Anchor::Middle);
-    let text = format!("{:.1} s", Num(time.0 as f64 / 1e6));
-    let width = pen.width(&text) + 16.0;
-    let left = (x - width / 2.0).min(chart.width - width);
-    let pill = Rect { x: left, y: bottom + 3.0, width, height: 22.0 };
-    chart.items.retain(|item| {
-        item.class != Class::TimeLabel || item.text_box().is_none_or(|it| !it.overlaps(&pill))
-    });
-    let mut gaps = chart.clock_gaps();
-    gaps.retain(|gap| (gap.x..gap.right()).contains(&x));
-    gaps.sort_by(|one, other| one.y.total_cmp(&other.y));
-    let (mut markup, mut y) = (String::new(), chart.plot().y);
-    for gap in gaps.iter().chain([&pill]) {
-        if y < gap.y {
-            markup += &path("f-ink f-thin", (x, y), &format!("V{}", Num(gap.y)));
-        }
-        y = y.max(gap.bottom());
-    }
-    markup
-        + &rounded("f-ink f-solid", pill, 11.0)
-        + &pen.write((left + width / 2.0, bottom + 18.0), &text)
 }

@@ -1,6 +1,7 @@
 //! Pictures of runs: they are as they were found good, can be read in every size and language, and
 //! say what happened.
 
+mod card;
 mod causes;
 mod claims;
 mod comparison;

@@ -2,9 +2,8 @@
 //! its slider begins at. A figure that plays is drawn at its end.
 
 use super::element::Element;
-use crate::render::covered::severity;
 use highwater_chart::svg::{self, Still};
-use highwater_chart::{Figure, FigureOptions, Options, Parts};
+use highwater_chart::{Figure, FigureOptions, Options, Parts, Severity};
 use highwater_explain::Verdict;
 use highwater_explain::message::join;
 use highwater_protocol::Time;
@@ -86,7 +85,7 @@ impl Element {
             let figure = self.figure(run, [language, lang])?;
             let time = self.time("still").or(plays.then_some(run.now())).or(self.time("at"));
             let time = time.unwrap_or_else(|| figure.telling(run));
-            let severity = severity(verdict.assessment.tone());
+            let severity = Severity::of(verdict.assessment.tone());
             panes.push(Still { heading, answer, severity, figure, run: run.clone(), time });
         }
         let options = Options { width, language, ..Options::default() };

@@ -24,7 +24,7 @@ pub fn compare(file: &Path, drawing: &str) -> Found {
     }
     let read = if file.is_file() { TextFile::read(file) } else { return Found::Foreign };
     match read.map(|file| file.text.normalized()) {
-        Ok(old) if old == drawing => Found::Same,
+        Ok(old) if old == drawing || pictures::is_rendering_of(&old, drawing) => Found::Same,
         Ok(old) if old.is_empty() || pictures::is_usual(&old) => Found::Outdated,
         _ => Found::Foreign,
     }

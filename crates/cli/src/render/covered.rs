@@ -4,9 +4,8 @@ use crate::arguments::{Colours, Render, View};
 use crate::failure::Failure;
 use crate::run::Ran;
 use highwater_chart::{
-    Account, ClusterPicture, Cover, Extras, Options, Severity, Sheet, animation, slide_with,
+    Account, ClusterPicture, Cover, Extras, Options, Sheet, animation, slide_with,
 };
-use highwater_explain::headline::Tone;
 use highwater_explain::{Synopsis, Why};
 
 /// `text` is the script that was run, and `compared` what differs from an earlier run.
@@ -23,30 +22,15 @@ pub fn draw(
     let account = Account::with_harms(run, &ledger, why.assessment().harms());
     let partition = account.worst().filter(|_| asked.partition.is_empty()).unwrap_or(partition);
     let synopsis = Synopsis::new((text, plan), &why, why.assessment(), partition, language);
-    let mut cover = cover(synopsis, asked.title.as_deref());
+    let mut cover = Cover::of(synopsis, asked.title.as_deref(), language);
     compared.into_iter().for_each(|sentence| cover.compare(sentence));
     let sheet = Sheet { width, is_dark: asked.theme == Colours::Dark, language };
     let shown = (partition, asked.all_partitions);
-    if asked.view == View::Slide {
+    if asked.view == Some(View::Slide) {
         return Ok(slide_with((run, &account), shown, window, &cover, sheet, extras));
     }
     let flow = ClusterPicture::showing(run, &ledger, shown, language).ok_or_else(|| {
         Failure::new("the run has no partition to animate", "add a topic to the script")
     })?;
     Ok(animation((&flow, run), window, &cover, sheet))
-}
-
-pub fn cover(synopsis: Synopsis, title: Option<&str>) -> Cover {
-    let Synopsis { title: own, release, verdict, settings } = synopsis;
-    let verdict = verdict.into_iter().map(|(sentence, tone)| (sentence, severity(tone))).collect();
-    Cover { title: title.map_or(own, str::to_owned), release, verdict, settings }
-}
-
-pub fn severity(tone: Tone) -> Severity {
-    match tone {
-        Tone::Neutral => Severity::Neutral,
-        Tone::Good => Severity::Good,
-        Tone::Fair => Severity::Warning,
-        Tone::Bad => Severity::Bad,
-    }
 }

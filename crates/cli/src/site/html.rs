@@ -2,7 +2,7 @@
 
 use super::outcome::Outcome;
 use super::pages::{ERRORS, EXAMPLES};
-use super::preview::SIZE;
+use super::preview::{GENERAL, SIZE};
 use highwater_lookup::{Entry, Headings, Written};
 use highwater_scenario::Lang;
 use highwater_scenario::presets::{self, Preset, source_url};
@@ -11,9 +11,11 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 pub const STYLE: &str = "pages.css";
 
-/// A shared address has the instant and the tab that its sender saw. The button takes them on.
-const FOLLOW: &str =
-    "if(/^#(d1|p):/.test(location.hash))document.querySelector('.open').hash=location.hash";
+/// A shared link comes here only for this page's preview. Its reader goes on to the playground, at
+/// the sender's instant.
+const FOLLOW: &str = "if(/^#(d1|p):/.test(location.hash))\
+    location.replace(Object.assign(new URL(document.querySelector('.open').href),\
+    {hash:location.hash}))";
 
 /// The parts of a figure below its cluster. The page has the verdict already.
 const SHOWN: &str = "controls actions overview replicas isr offsets groups";
@@ -60,11 +62,6 @@ impl Place<'_> {
     fn playground_address(&self, fragment: &str) -> String {
         self.to(&format!("index.html?lang={}{fragment}", self.lang.tag()))
     }
-
-    /// The place of the first example, whose preview stands for the whole site.
-    fn first(self) -> Self {
-        Place { section: EXAMPLES, id: presets::all()[0].id, ..self }
-    }
 }
 
 /// A text in which backticks enclose code.
@@ -74,22 +71,22 @@ fn prose(text: &str) -> Markup {
     } }
 }
 
-/// What chats and search engines show of a page. `preview` is the place of its picture.
-fn shared(title: &str, description: &str, path: &str, preview: &Place) -> Markup {
+/// What chats and search engines show of a page. `preview` is the path of its picture.
+fn shared(title: &str, description: &str, at: (Option<&str>, &str), preview: &str) -> Markup {
     html! {
         meta property="og:type" content="website";
         meta property="og:site_name" content="Highwater";
         meta property="og:title" content=(title);
         meta property="og:description" content=(description);
-        (picture(path, preview))
+        (picture(at, preview))
     }
 }
 
-fn picture(path: &str, preview: &Place) -> Markup {
+fn picture((base, path): (Option<&str>, &str), preview: &str) -> Markup {
     html! {
-        @if let Some(base) = preview.base {
+        @if let Some(base) = base {
             meta property="og:url" content={ (base) (path) };
-            meta property="og:image" content={ (base) (preview.preview()) };
+            meta property="og:image" content={ (base) (preview) };
             meta property="og:image:width" content=(SIZE.0);
             meta property="og:image:height" content=(SIZE.1);
             meta name="twitter:card" content="summary_large_image";
@@ -97,28 +94,27 @@ fn picture(path: &str, preview: &Place) -> Markup {
     }
 }
 
-/// Additions to the playground's own head.
-pub fn playground_head(base: Option<&str>) -> String {
-    let place = list_of_examples(base);
-    let shared = shared("Highwater", texts(Lang::En).site.about, "", &place.first());
-    html! { meta name="highwater-pages" content=(place.file("html")); (shared) }.into_string()
+/// The path of the list of examples.
+pub fn list_of_examples() -> String {
+    presets::site_path(EXAMPLES, "index", Lang::En) + ".html"
+}
+
+/// Additions to the playground's own head. A host never sees a link's script, so they state no
+/// result.
+pub fn playground_head(base: Option<&str>, has_pages: bool) -> String {
+    let head = html! {
+        @if has_pages { meta name="highwater-pages" content=(list_of_examples()); }
+        (shared("Highwater", texts(Lang::En).site.about, (base, ""), GENERAL))
+    };
+    head.into_string()
 }
 
 /// Additions to the head of the article at this path, which has its own title and description.
 pub fn article_head(path: &str, base: Option<&str>) -> String {
-    picture(path, &list_of_examples(base).first()).into_string()
+    picture((base, path), GENERAL).into_string()
 }
 
-fn list_of_examples(base: Option<&str>) -> Place<'_> {
-    Place { section: EXAMPLES, id: "index", lang: Lang::En, base, has_own_preview: true }
-}
-
-fn page(
-    place: &Place,
-    (title, description): (&str, &str),
-    preview: &Place,
-    main: &Markup,
-) -> String {
+fn page(place: &Place, (title, description): (&str, &str), preview: &str, main: &Markup) -> String {
     let (x, description) = (texts(place.lang).site, description.replace('`', ""));
     let translations = Lang::ALL.map(|(lang, tag)| (tag, Place { lang, ..*place }.file("html")));
     let page = html! { (DOCTYPE) html lang=(place.lang.tag()) {
@@ -127,7 +123,7 @@ fn page(
             meta name="viewport" content="width=device-width, initial-scale=1";
             title { (title) " · Highwater" }
             meta name="description" content=(description);
-            (shared(title, &description, &place.file("html"), preview))
+            (shared(title, &description, (place.base, &place.file("html")), preview))
             @if let Some(base) = place.base {
                 link rel="canonical" href={ (base) (place.file("html")) };
                 @for (tag, file) in &translations {
@@ -210,7 +206,7 @@ pub fn example(preset: &Preset, figure: &Figure) -> String {
         }
         script { (PreEscaped(FOLLOW)) }
     };
-    page(place, (title, summary), place, &main)
+    page(place, (title, summary), &place.preview(), &main)
 }
 
 pub fn error(place: &Place, entry: &Entry, headings: &Headings, figure: Option<&Figure>) -> String {
@@ -241,8 +237,8 @@ pub fn error(place: &Place, entry: &Entry, headings: &Headings, figure: Option<&
             p { a.open href=(place.playground_address("")) { (x.site.open) } }
         }
     };
-    let preview = figure.map_or(place, |figure| &figure.place);
-    page(place, (&x.site.question(&entry.name), &entry.meaning), preview, &main)
+    let preview = figure.map_or(place, |figure| &figure.place).preview();
+    page(place, (&x.site.question(&entry.name), &entry.meaning), &preview, &main)
 }
 
 /// The list of all examples.
@@ -255,7 +251,7 @@ pub fn examples(place: &Place) -> String {
             li { a href=(place.page_address(EXAMPLES, preset.id)) { (title) } }
         } }
     } };
-    page(place, (x.site.all_examples, x.site.about), &place.first(), &main)
+    page(place, (x.site.all_examples, x.site.about), GENERAL, &main)
 }
 
 /// The list of all errors.
@@ -265,7 +261,7 @@ pub fn errors(place: &Place) -> String {
         dt { a href=(place.page_address(ERRORS, error.id)) { (error.name) } }
         dd { (prose(error.meaning(place.lang))) }
     } } };
-    page(place, (x.all_errors, x.card), &place.first(), &main)
+    page(place, (x.all_errors, x.card), GENERAL, &main)
 }
 
 /// Lists the playground, the article and these pages.

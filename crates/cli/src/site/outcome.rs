@@ -1,9 +1,9 @@
 //! What a page shows of a script's run.
 
 use crate::failure::Failure;
-use crate::render::covered::cover;
 use highwater_chart::{
-    Account, Cache, Chart, ClusterPicture, Extras, Options, Sheet, first_partition, slide, svg,
+    Account, Cache, Chart, ClusterPicture, Cover, Extras, Options, Sheet, first_partition, slide,
+    svg,
 };
 use highwater_explain::{Synopsis, Verdict};
 use highwater_protocol::{PartitionId, Time};
@@ -75,6 +75,7 @@ pub fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
         let charts = Chart::with_extras((&run, &account), &options, &mut Cache::default(), extras);
         let synopsis =
             Synopsis::new((&text, &plan), verdict.why(), &verdict.assessment, partition, language);
+        let cover = Cover::of(synopsis, shown.title, language);
         let sheet = Sheet { width: Sheet::WIDTH, is_dark: false, language };
         let (script, view) =
             ((shown.script)(language), View { time: shown.moment, ..View::default() });
@@ -85,7 +86,7 @@ pub fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
             focus: focus.clone(),
             has_overview: ClusterPicture::has_overview(&run),
             charts: svg::render(&charts, svg::Theme::Auto),
-            slide: slide((&run, &account), partition, None, &cover(synopsis, shown.title), sheet),
+            slide: slide((&run, &account), partition, None, &cover, sheet),
         })
     };
     Lang::ALL.iter().map(describe).collect()

@@ -3,8 +3,9 @@
 use super::folder::Files;
 use super::html::{self, Figure, Place};
 use super::outcome::{Outcome, Shown, outcomes};
-use super::preview::{self, Painter};
+use super::preview;
 use crate::failure::Failure;
+use crate::painter::Painter;
 use highwater_lookup::{Error, lookup};
 use highwater_protocol::Time;
 use highwater_scenario::Lang;
@@ -23,7 +24,7 @@ pub fn add(
     let (writer, subjects) = (Writer { base, painter }, subjects());
     let draw = |index: usize| writer.files(&subjects[index]);
     let mut pages = Files::new();
-    for made in crate::progress::map(texts(lang).site.drawing, subjects.len(), draw) {
+    for made in crate::progress::map_aloud(lang, texts(lang).site.drawing, subjects.len(), draw) {
         pages.extend(made?);
     }
     for (lang, _) in Lang::ALL {
@@ -116,7 +117,7 @@ impl<'a> Writer<'a> {
                         self.paint(
                             &mut files,
                             place,
-                            &preview::card(error.name, texts(lang).site.card),
+                            &preview::card(error.name, texts(lang).site.card, lang),
                         )?;
                     }
                     self.explain(&mut files, error, lang, figure.as_ref())?;
@@ -143,7 +144,7 @@ impl<'a> Writer<'a> {
     /// Adds a preview, unless the page uses the English one.
     fn paint(self, files: &mut Files, place: Place, svg: &str) -> Result<(), Failure> {
         if let Some(painter) = self.painter.filter(|_| place.preview() == place.file("png")) {
-            files.insert(place.preview(), painter.png(svg, place.lang)?);
+            files.insert(place.preview(), painter.png(svg, Some(preview::SIZE.0))?);
         }
         Ok(())
     }

@@ -18,6 +18,7 @@ mod generated;
 mod ids;
 mod import;
 mod lookup;
+mod pictures;
 mod reading;
 mod releases;
 mod run;

@@ -168,7 +168,7 @@ fn a_file_keeps_its_mode_owner_and_links() {
 #[test]
 fn a_result_replaces_only_an_earlier_result() {
     let folder = Folder::with("a.hw", SCRIPT);
-    folder.put("notes.md", "Mine\n");
+    folder.put("logo.svg", "Mine\n");
     folder.put("parts/1-of-2.json", "Mine\n");
     folder.put("empty.svg", "");
     for (command, flag) in [("render", "-o"), ("compare", "--svg")] {
@@ -176,13 +176,13 @@ fn a_result_replaces_only_an_earlier_result() {
             folder.call(&[command, "a.hw", flag, "./a.hw"], 2).stderr.contains("is the script")
         );
         assert!(
-            folder.call(&[command, "a.hw", flag, "notes.md"], 2).stderr.contains("didn't make")
+            folder.call(&[command, "a.hw", flag, "logo.svg"], 2).stderr.contains("didn't make")
         );
         folder.call(&[command, "a.hw", flag, "empty.svg"], 0);
     }
     for (shard, status) in [("1/2", 2), ("2/2", 0), ("2/2", 0)] {
         folder.call(&["search", "a.hw", "--schedules=2", "--out=parts", "--shard", shard], status);
     }
-    let texts = ["a.hw", "notes.md", "parts/1-of-2.json"].map(|name| folder.text(name));
+    let texts = ["a.hw", "logo.svg", "parts/1-of-2.json"].map(|name| folder.text(name));
     assert_eq!(texts, [SCRIPT, "Mine\n", "Mine\n"]);
 }

@@ -1,0 +1,95 @@
+//! The words of a card: above its picture, below it, and at its foot.
+
+use super::{MARGIN, ROOM, WIDTH};
+use crate::cover::{Severity, fitted};
+use crate::look::LARGE;
+use crate::look::text::shortened;
+use crate::picture::sketch::{Pen, rounded};
+use crate::shapes::{Anchor, Rect};
+use crate::svg::{Escaped, Num};
+use highwater_explain::tour::{Stop, reading};
+use highwater_protocol::Time;
+use highwater_words::Lang;
+
+/// From one line to the next.
+const PITCH: f64 = 20.0;
+/// Between a note's bar and its words.
+const INDENT: f64 = 13.0;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct CardTexts {
+    pub title: String,
+    /// Line one, its reason, and the remarks that limit its truth.
+    pub verdict: Vec<String>,
+    pub severity: Severity,
+    /// `Kafka 4.3 · 3 brokers · acks=1`
+    pub setup: String,
+    /// The address of the playground; empty if it has none.
+    pub address: String,
+    pub notes: Vec<Stop>,
+}
+
+impl CardTexts {
+    /// The title and the verdict, and where they end.
+    pub(super) fn heading(&self) -> (String, f64) {
+        let mut markup = fitted(Pen::new("f-ink").bold(20.0), (MARGIN, 36.0), ROOM, &self.title);
+        let first = Pen::new(self.severity.class()).bold(LARGE);
+        let further = Pen { size: LARGE, ..Pen::new("f-muted") };
+        let (mut x, mut y) = (ROOM, 38.0);
+        for (index, sentence) in self.verdict.iter().enumerate() {
+            let (pen, sentence) =
+                (if index == 0 { first } else { further }, sentence.replace('`', ""));
+            for line in lines(pen, &sentence, ROOM) {
+                if x + pen.width(line) > ROOM {
+                    (x, y) = (0.0, y + PITCH);
+                }
+                markup += &pen.write((MARGIN + x, y), line);
+                x += pen.width(line) + 4.0;
+            }
+        }
+        (markup + "\n", y + 16.0)
+    }
+
+    pub(super) fn footer(&self, time: Time, y: f64, lang: Lang) -> String {
+        let (x, pen) = (highwater_words::tour(lang), Pen::new("f-muted"));
+        let address = self.address.split_once("://").map_or("", |(_, rest)| rest);
+        let address = address.trim_end_matches("index.html").trim_end_matches('/');
+        let address = shortened(address, pen.size, false, ROOM / 3.0);
+        let rest = format!(" · {} · {}", self.setup, x.at(&reading(time)));
+        format!(
+            "<text class=\"f-muted\" x=\"{}\" y=\"{}\">{}{}</text>\n{}\n",
+            Num(MARGIN),
+            Num(y),
+            x.simulated("<tspan class=\"f-accent f-solid f-b\">Highwater</tspan>"),
+            Escaped(&rest),
+            pen.anchored(Anchor::End).write((WIDTH - MARGIN, y), &address),
+        )
+    }
+}
+
+/// The words of a stop below `top`, and their height. A label sets them apart from the verdict.
+pub(super) fn told(stop: Option<&Stop>, top: f64) -> (String, f64) {
+    let Some(Stop { label, text, .. }) = stop else { return (String::new(), 0.0) };
+    let (pen, x) = (Pen { size: LARGE, ..Pen::new("f-ink") }, MARGIN + INDENT);
+    let (mut markup, mut y) = (Pen::new("f-muted").write((x, top + 17.0), label), top + 17.0);
+    for line in lines(pen, text, ROOM - INDENT) {
+        y += PITCH;
+        markup += &pen.write((x, y), line);
+    }
+    let bar = Rect::from_edges(MARGIN, top + 4.0, MARGIN + 3.0, y + 6.0);
+    (markup + &rounded("f-solid f-ink", bar, 0.0) + "\n", bar.bottom() - top)
+}
+
+/// A word that is longer than a line, such as an address, breaks anywhere.
+fn lines<'a>(pen: Pen, mut text: &'a str, room: f64) -> Vec<&'a str> {
+    let mut all = Vec::new();
+    loop {
+        if let Some(rest) = pen.wrap(text, room, usize::MAX) {
+            return [all, rest].concat();
+        }
+        let fitting = text.char_indices().take_while(|(at, _)| pen.width(&text[..*at]) <= room);
+        let (line, rest) = text.split_at(fitting.last().map_or(text.len(), |(at, _)| at));
+        all.push(line);
+        text = rest;
+    }
+}
