@@ -16,6 +16,7 @@ import { enrol, PRINT_STYLE, watchPrinting, withdraw } from "./printing.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
 import { fill, heightOf, isVisible, labels, playground, prefersStill } from "./surroundings.js";
 import { share, TIMELINE_STYLE } from "./timeline.js";
+import { Tour, TOUR_STYLE } from "./tour.js";
 
 /** Real time to play a whole run, and between two of its pictures. */
 const PLAYED_MS = 15_000;
@@ -66,7 +67,7 @@ input{flex:1;margin:0;accent-color:var(--c-accent)}
 a{align-self:start;min-width:24px;line-height:26px;color:var(--c-accent);text-align:right;text-decoration:none}
 #bar~a{line-height:40px}
 @container (width<480px){a span{display:none}p b{font-size:17px;line-height:22px}#controls button{width:32px}}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}${TIMELINE_STYLE}
-${HOST_STYLE}${NOTICE_STYLE}${PRINT_STYLE}`);
+${HOST_STYLE}${NOTICE_STYLE}${TOUR_STYLE}${PRINT_STYLE}`);
 
 const SHAPE = `<div id="all"><slot></slot><div id="hw" hidden><div id="top"><p id="verdict" role="status" hidden></p><a target="_blank" rel="noopener" hidden><span></span> ↗︎</a></div><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
 <div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
@@ -111,6 +112,8 @@ class HighWater extends HTMLElement {
   /** The room that it had at each width, for when it returns from print. */
   #rooms = new Map();
   #notice;
+  #leg;
+  #tour = new Tour({ seek: (time) => this.seek(time), pause: () => this.pause(), playTo: (leg) => this.#playTo(leg) });
 
   constructor() {
     super();
@@ -122,7 +125,9 @@ class HighWater extends HTMLElement {
       event.preventDefault();
       this.#button.click();
     };
-    this.#part("#controls button").onclick = () => (this.#playing ? this.pause() : this.play());
+    this.#part("#controls button").onclick = () => (this.#playing ? this.pause() : this.#playForReader());
+    this.#part("#hw").append(this.#tour.row);
+    this.#part("#chart").append(this.#tour.marks);
     this.#part("#controls input").oninput = ({ target }) => this.seek(+target.value);
     dragClock(this.#part("#chart"), (passed) => {
       this.#playing = false;
@@ -154,6 +159,7 @@ class HighWater extends HTMLElement {
     this.#run?.free();
     this.#earlier?.free();
     this.#run = this.#earlier = this.#script = this.#begun = undefined;
+    this.#tour.connect();
     this.#panes?.box.remove();
     this.#panes = undefined;
   }
@@ -182,6 +188,7 @@ class HighWater extends HTMLElement {
     }
     this.#end = this.#run.progress.now_us;
     this.#time = Math.min(time === Infinity && this.#hasTimeline ? (this.#choose() ?? time) : time, this.#end);
+    if (time === Infinity) this.#time = this.#run.figureNearest?.(this.#time) ?? this.#time;
     this.#rests = time === Infinity || (this.#hasControl && !this.#playsFromStart && !this.#control?.isLeadIn && time === this.#start());
     this.#link = this.#engine.encodeLink(script, { before: this.#before });
     this.#draw();
@@ -189,7 +196,7 @@ class HighWater extends HTMLElement {
     this.#tell("verdict", this.#report);
     if (!this.hasAttribute("autoplay") || prefersStill()) return;
     if (this.#control) this.#control.playWhenSeen();
-    else if (this.#seen) this.play();
+    else if (this.#seen) this.#playByItself();
     else this.#playsWhenSeen = true;
   }
 
@@ -202,9 +209,28 @@ class HighWater extends HTMLElement {
   play() {
     if (this.#button) return void this.#begin().then(() => this.#run && this.play());
     if (this.#rests || this.#time >= this.#end) this.#time = this.#control?.isLeadIn ? this.#start() : 0;
+    this.#playTo();
+  }
+
+  #playTo(leg) {
+    this.#leg = leg;
     this.#playing = true;
     this.#playsWhenSeen = false;
     this.#next(performance.now());
+  }
+
+  /** From the start, a figure tells its notes. One with the verdict and its usual pace has the story's steps instead. */
+  #playForReader() {
+    const isAtStart = this.#rests || this.#time <= 0 || this.#time >= this.#end;
+    const hasSteps = () => this.#shown.includes("verdict") && !this.#hasControl && !this.hasAttribute("speed") && this.#tour.addSteps();
+    if (this.#tour.isUnderWay || (isAtStart && (this.#tour.hasNotes || hasSteps()))) this.#tour.go();
+    else this.play();
+  }
+
+  #playByItself() {
+    this.#playsWhenSeen = false;
+    if (this.#tour.hasNotes) this.#tour.go(true);
+    else this.play();
   }
 
   pause() {
@@ -312,7 +338,7 @@ class HighWater extends HTMLElement {
   /** Plays from the start, unless the author has chosen an instant. */
   async #watch() {
     await this.#begin();
-    if (this.#run && !this.hasAttribute("at") && !prefersStill()) this.play();
+    if (this.#run && !this.hasAttribute("at") && !prefersStill()) this.#playByItself();
   }
 
   #dismiss() {
@@ -378,7 +404,7 @@ class HighWater extends HTMLElement {
     this.#seen = seen;
     if (this.isConnected && this.#script === undefined) this.#offer();
     if (seen && this.#script === undefined && !this.#waits) this.#begin();
-    if (seen && this.#playsWhenSeen) this.play();
+    if (seen && this.#playsWhenSeen) this.#playByItself();
     if (seen && this.#playing) this.#next(performance.now());
   }
 
@@ -392,8 +418,10 @@ class HighWater extends HTMLElement {
       if (now - before < PICTURE_MS && !this.hasAttribute("parts")) return this.#next(before);
       // A tab in the background gets no frames. Its figure goes on where it was.
       const passed = Math.min(Math.max(now - before, 0), 1000);
-      this.seek(this.#time + passed * (speed > 0 ? speed * 1e3 : this.#end / PLAYED_MS));
-      if (this.#time < this.#end) this.#next(now);
+      const { goal, rate } = this.#leg ?? { goal: this.#end };
+      const perMilli = speed > 0 ? speed * 1e3 : (rate ? rate / 1e3 : this.#end / PLAYED_MS);
+      this.seek(Math.min(this.#time + passed * perMilli, goal));
+      if (this.#time < goal) this.#next(now);
       else this.pause();
     });
   }
@@ -404,6 +432,7 @@ class HighWater extends HTMLElement {
       // Nothing of an earlier run is shown, also after a change of width.
       this.#run?.free();
       this.#run = undefined;
+      this.#tour.connect();
       for (const part of [...PARTS, "chart", "compared"]) this.#part(`#${part}`).hidden = part !== "verdict";
       for (const part of [this.#control?.bar, this.#panes?.box]) part?.remove();
       this.#control = this.#panes = undefined;
@@ -454,6 +483,7 @@ class HighWater extends HTMLElement {
     this.#part("a span").textContent = this.#part("a").ariaLabel = this.#part("a").title = open;
     this.#part("a").hidden = (this.getAttribute("playground") ?? playground) === undefined || this.#panes !== undefined;
     this.#compare();
+    this.#tour.connect(shown.includes("controls") ? run : undefined, this.#language);
     const panels = PANELS.filter((panel) => shown.includes(panel));
     chart.hidden = !isSmall && !panels.length;
     const width = this.#part("#timed").clientWidth;
@@ -503,9 +533,10 @@ class HighWater extends HTMLElement {
     this.#part("#controls path").setAttribute("d", shape);
     showClock(this.#part("#chart"), time / this.#end, said);
     const open = this.getAttribute("playground") ?? playground;
-    this.#part("a").href = `${new URL(open ?? "", document.baseURI)}${this.#link}&t=${Math.round(time / 1e3)}ms`;
+    this.#part("a").href = `${new URL(open ?? "", document.baseURI)}${this.#link}&t=${Math.round(time / 1e3)}ms&charts=editor`;
     fill(this.#part("#stage"), bare(this.#cluster));
     this.#panes?.seek(time);
+    this.#tour.follow({ time, end: this.#end, isPlaying: this.#playing }, this.#part("#chart"), words.pause);
     const describe = () => this.#panes?.describe() ?? this.#part("#stage svg")?.ariaLabel ?? "";
     this.#control?.follow({ time, end: this.#end, isPlaying: this.#playing }, words, describe);
   }

@@ -3,6 +3,7 @@
 mod figure;
 #[cfg(feature = "tools")]
 mod questions;
+mod tour;
 
 use crate::options::{
     PartitionOptions, ProgressReport, Reading, SvgOptions, View, language, partition,
