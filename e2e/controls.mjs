@@ -50,11 +50,18 @@ export const ui = {
   language: by("language"),
   ...behind(by("help"), { shortcuts: by("shortcuts"), legend: by("legend"), docs: "a.docs" }),
   article: by("article"),
-  ...behind(by("share-menu"), { share: by("share") }),
+  ...behind(by("share-menu"), { share: by("share"), shareTitle: by("share-title"), shareNote: by("share-note") }),
   shareMenu: by("share-menu"),
-  shareAs: (form) => (["link", "html", "png", "animation", "page"].includes(form) ? usualForm : rareForm)(form),
+  shareAs: (form) => (["link", "picture", "gif", "html"].includes(form) ? usualForm : rareForm)(form),
   copyText: by("copy-text"),
+  cancelGif: by("cancel-gif"),
   openPlayground: by("open-playground"),
+
+  // A run that is told
+  tourGo: by("tour-go"),
+  tourBack: by("tour-back"),
+  changeIt: by("change-it"),
+  noteMark: by("note-mark"),
 
   // The verdict
   crashLeader: by("crash-leader"),

@@ -22,7 +22,7 @@ test("sharing copies a link to this very moment", async ({ page, context, url, n
   await page.waitForSelector(by("note"));
   const link = await page.evaluate(() => navigator.clipboard.readText());
   assert.ok(link.startsWith(`${url}#d1:`), link);
-  assert.equal(page.url(), link, "the address is the same");
+  assert.equal(`${page.url()}&charts=shared`, link, "the sender's own address keeps the editor");
   const other = await newPage();
   await open(other, link);
   assert.deepEqual(await stage(other), await stage(page));

@@ -49,7 +49,7 @@ test("the tool writes a site with a page for each example and error, and an exam
   const site = await serve(folder);
   try {
     const { status, stderr } = await highwater(["site", folder]);
-    assert.deepEqual([status, stderr], [0, ""]);
+    assert.deepEqual([status, stderr.replaceAll(/^Drawing pages: \d+%\n/gm, "")], [0, ""]);
     const [examples, errors] = await Promise.all([["presets"], ["lookup", "--list"]].map(async (args) => JSON.parse((await highwater([...args, "--json"])).stdout)));
     const wanted = [...examples.map(({ id }) => `examples/${id}`), ...errors.map(({ id }) => `errors/${id}`), "examples/index", "errors/index"];
     const pages = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".html") && dirname(name) !== ".");
@@ -80,8 +80,8 @@ test("the tool writes a site with a page for each example and error, and an exam
     await seek(page, 7_125);
     const link = await share();
     assert.ok(link.startsWith(`${site.url}zh-Hans/examples/two-zones.html#d1:`), link);
-    await page.goto(link);
-    await use(page, ui.openExample).click();
+    await page.goto(link, { waitUntil: "commit" });
+    await use(page, ui.changeIt).click();
     await page.waitForSelector(`${by("time")}[data-time-us="7125000"]`);
     await page.waitForSelector(".cm-line[data-role]"); // the causes redraw the editor
     await write(page, SCRIPT);
@@ -90,6 +90,26 @@ test("the tool writes a site with a page for each example and error, and an exam
 
     await page.goto(site.put("book.html", `<!doctype html><link rel="icon" href="data:,"><script type="module" src="high-water.js"></script><meta charset="utf-8"><pre class="language-hw">${SCRIPT.replace("<", "&lt;")}</pre>`));
     await page.locator("high-water #verdict b", { hasText: "No acknowledged record was lost." }).waitFor();
+  } finally {
+    await page.close();
+    site.close();
+    rmSync(folder, { recursive: true });
+  }
+});
+
+test("the small site has the playground and figures, and a preview that states no result", async ({ page }) => {
+  const folder = mkdtempSync(join(tmpdir(), "highwater-"));
+  const site = await serve(folder);
+  try {
+    const { status, stderr } = await highwater(["site", folder, "--only", "playground", "--base", "https://example.org/hw/"]);
+    assert.deepEqual([status, stderr], [0, ""]);
+    const names = readdirSync(folder, { recursive: true });
+    assert.ok(["high-water.js", "preview.png"].every((name) => names.includes(name)) && !names.includes("examples"));
+    const html = readFileSync(join(folder, "index.html"), "utf8");
+    assert.match(html, /property="og:image" content="https:\/\/example.org\/hw\/preview.png"/);
+    assert.doesNotMatch(html, /name="highwater-pages"/);
+    await page.goto(site.url);
+    await ready(page);
   } finally {
     await page.close();
     site.close();

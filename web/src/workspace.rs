@@ -4,7 +4,7 @@
 
 use crate::brought::{Answer, Does, Heard, Patch, Place, Subject};
 use crate::browser::brought::{self, Brought, Readers, Reply};
-use crate::browser::{clock, single};
+use crate::browser::{clock, dom, single};
 use crate::i18n::{self, Lang};
 use crate::msg::{Desk, Msg, Own};
 use crate::shared::Shared;
@@ -85,9 +85,15 @@ pub fn change(change: impl FnOnce(&mut Workspace)) {
 /// Takes what is pasted or dropped, for as long as there is a page.
 pub fn listen(engine: &Store) {
     change(|it| it.engine = engine.clone());
-    brought::listen(|brought| match single::is_open() {
-        true => wasm_bindgen_futures::spawn_local(open_without_readers(brought)),
-        false => change(|it| it.take(brought)),
+    brought::listen(|brought| match brought {
+        Brought::Files(files) if files.len() == 1 && files[0].type_().starts_with("image/") => {
+            wasm_bindgen_futures::spawn_local(async move {
+                let bytes = dom::bytes_of(&files[0]).await.unwrap_or_default();
+                read(|it| it.engine.clone()).send(Msg::Own(Own::ImportFile(bytes)));
+            });
+        }
+        _ if single::is_open() => wasm_bindgen_futures::spawn_local(open_without_readers(brought)),
+        _ => change(|it| it.take(brought)),
     });
 }
 

@@ -37,7 +37,7 @@ pub use aftermath::{TRIAL_EVENTS_MAX, later_end, leaves_isr};
 pub use causes::Inquiring;
 pub use compare::{Compared, scheme_name};
 pub use contrast::Contrasted;
-pub use drawing::{Overlaid, Subject, picture};
+pub use drawing::{Overlaid, Subject};
 pub use faults::{Fault, faults, moved, read_action, roll, words};
 pub use flow::Flowing;
 pub use folds::{folds_of_example, folds_of_lesson};
@@ -62,7 +62,7 @@ pub use tokens::{highlight, plain_html};
 pub use values::{dragged, value_menu};
 pub use way_out::WayOut;
 
-pub use highwater_chart::{Theme as PictureTheme, svg::Heading};
+pub use highwater_chart::Theme as PictureTheme;
 pub use highwater_compare::{Comparing, CopiesNeeded, Scheme};
 pub use highwater_explain::counterfactual::Advisor;
 pub use highwater_explain::message::join;

@@ -20,6 +20,7 @@ mod records;
 mod script;
 mod stage;
 mod stories;
+mod tour;
 mod verdict;
 
 use crate::engine::{self, Contrasted, Done};
@@ -108,10 +109,6 @@ impl State {
                 memo.view(sources, || self.losses(stage, prevention))
             }
             Query::Page => Some(self.page()),
-            Query::Picture(form, theme) => {
-                let svg = self.picture(*form, *theme);
-                Some(svg.map_or(View::Nothing, |svg| View::Picture(svg.into())))
-            }
             Query::Problems => {
                 let figures = (self.link_length(), self.typing());
                 memo.view((read, figures), || self.problems())
@@ -136,6 +133,26 @@ impl State {
             }
             Query::Tokens(text) => memo.view((), || View::Tokens(engine::highlight(text))),
             Query::Start => memo.view(lang, || script::start(lang)),
+            query => self.answer_for_others(query, memo),
+        }
+    }
+
+    /// The views of what leaves the page, and of how it arrives.
+    fn answer_for_others(&self, query: &Query, memo: &mut Memo) -> Option<View> {
+        let name = || self.given_name().map(str::to_owned);
+        match query {
+            Query::Film(theme) => {
+                memo.view((), || self.film(*theme).map_or(View::Nothing, View::Film))
+            }
+            Query::Picture(form, theme) => {
+                let svg = self.picture(*form, *theme);
+                Some(svg.map_or(View::Nothing, |svg| View::Picture(svg.into())))
+            }
+            Query::Sharing => memo.view((self.script.clone(), self.time), || self.sharing()),
+            Query::Title => memo.view((self.script.clone(), name(), self.lang), || {
+                View::Title(self.title_for_others())
+            }),
+            Query::Tour => Some(self.told()),
             query => self.answer_by_run(query, memo),
         }
     }

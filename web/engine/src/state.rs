@@ -9,6 +9,7 @@ mod causes;
 mod clock_tests;
 mod comparing;
 mod deciding;
+mod draft;
 mod faults;
 mod guard;
 mod keeping;
@@ -17,6 +18,7 @@ mod lessons;
 mod long_run_tests;
 mod looks;
 mod losses;
+mod pictures;
 mod playing;
 mod records;
 mod script;
@@ -29,6 +31,7 @@ mod suggestions;
 mod sweeping;
 #[cfg(test)]
 mod tests;
+mod touring;
 mod typing;
 mod watching;
 mod window;
@@ -122,6 +125,7 @@ pub struct State {
     pub flow: FlowShown,
     watching: watching::Watching,
     stepping: stepping::Stepping,
+    pub tour: touring::Touring,
     /// Whether the reader or a link chose to see one of several partitions alone.
     is_partition_alone: bool,
     /// Whether the language's reference is open.
@@ -165,6 +169,7 @@ pub struct State {
     /// Where the page stands, without query and fragment.
     address: String,
     copying: Option<(Share, String)>,
+    draft: draft::Draft,
     /// What to ask of the browser once the message at hand is handled.
     effects: Vec<Effect>,
 }
@@ -192,6 +197,8 @@ enum Work {
     Compare,
     FindLosses,
     Decide,
+    /// Hand out a picture, once the run and its reason are there.
+    Draw(Share),
 }
 
 /// What to show of a run. By default, its most interesting instant and partition.
@@ -265,6 +272,7 @@ impl State {
             Some(Work::Compare) => self.compare_more(spare),
             Some(Work::FindLosses) => self.find_losses_more(spare),
             Some(Work::Decide) => self.decide_more(spare),
+            Some(Work::Draw(form)) => self.share(form),
             None => {}
         }
         std::mem::take(&mut self.effects)
@@ -285,6 +293,10 @@ impl State {
     pub fn update(&mut self, msg: Msg) -> Vec<Effect> {
         let names = (self.view_names(), self.sweep_link().to_owned());
         self.handle(msg);
+        if !matches!(self.overlay, Some(Overlay::Share)) {
+            self.write_draft();
+        }
+        self.leave_tour_for_script();
         if self.view_names() != names.0 || self.sweep_link() != names.1 {
             self.remember_soon();
         }
@@ -369,6 +381,7 @@ impl State {
                 self.change_window(change);
             }
             Msg::Step(step) => self.step(step),
+            Msg::TogglePlay if self.is_receiving() => self.go_on_tour(),
             Msg::TogglePlay => self.toggle_play(),
             Msg::Frame(now) => self.frame(now),
             Msg::Seen(seen) => self.seen(seen),
@@ -380,6 +393,8 @@ impl State {
             Msg::Share(Share::Page) => self.save_page(),
             Msg::Saved(Share::Page, saved) => self.page_saved(&saved),
             Msg::Share(form) => self.share(form),
+            Msg::Write(field, text) => self.write_field(field, text),
+            Msg::Tour(step) => self.move_on_tour(step),
             Msg::Copied(worked) => self.copied(worked),
             Msg::Saved(form, saved) => self.saved(form, saved),
             Msg::Remember => self.remember(),
@@ -402,10 +417,10 @@ impl State {
                 if overlay == Some(Overlay::Presets) {
                     self.load_lessons();
                 }
-                if matches!(
-                    overlay,
-                    Some(Overlay::Node(_) | Overlay::AddFault(_) | Overlay::Fault(_))
-                ) {
+                if let Some(
+                    Overlay::Node(_) | Overlay::AddFault(_) | Overlay::Fault(_) | Overlay::Share,
+                ) = overlay
+                {
                     self.pause_for_menu();
                 }
                 (self.overlay, self.deleted) = (overlay, None);

@@ -5,8 +5,9 @@ import { text, versioned } from "./start/files.js";
 import "./start/focus.js";
 import { showLink } from "./start/link.js";
 import { editor } from "./start/loading.js";
-import { markdownParser } from "./start/markdown.js";
+import { onDemand } from "./start/on-demand.js";
 import { isBehindPicture } from "./start/picture.js";
+import { pictures } from "./start/pictures.js";
 import { connectReaders } from "./start/readers.js";
 import { masked, maskWith } from "./start/secrets.js";
 import { webPage } from "./start/single.js";
@@ -14,7 +15,9 @@ import { classList, keepAtTheEnd, parsed } from "./start/visit.js";
 
 window.highwaterStart = { catchFiles, connect, editor, isBehindPicture, keepAtTheEnd, masked, maskWith, text };
 window.highwaterStart.connectReaders = (...rest) => connectReaders({ text, versioned }, ...rest);
-window.highwaterStart.markdownParser = () => markdownParser(versioned);
+const markdown = onDemand("markdown", versioned);
+window.highwaterStart.markdownParser = () => markdown().then(({ parse }) => parse, () => {});
+window.highwaterStart.pictures = pictures(onDemand("images", versioned));
 window.highwaterStart.webPage = (...rest) => webPage(text, ...rest);
 // On a phone, the place of notes depends on it (web/style/layout.css).
 addEventListener("scroll", () => classList.toggle("scrolled", scrollY > 8));

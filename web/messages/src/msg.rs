@@ -173,6 +173,9 @@ pub enum Msg {
     Shortcuts(bool),
     Open(Option<Overlay>),
     Share(Share),
+    /// A field of the menu "Share" now has this text. It goes into the script when the menu closes.
+    Write(Field, String),
+    Tour(TourMove),
     Copied(bool),
     /// The file in this form was saved, or could not be.
     Saved(Share, Saved),
@@ -238,6 +241,25 @@ pub enum Learn {
     Stored(String),
 }
 
+/// What a sender writes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Field {
+    Title,
+    /// The note at the instant shown.
+    Note,
+}
+
+/// What the reader of a run that is told can do.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum TourMove {
+    /// Play from the start, play on to the next stop, or pause.
+    Go,
+    /// Go to the stop before.
+    Back,
+    /// Leave the receiver's screen for the playground.
+    Leave,
+}
+
 /// A form in which what is shown leaves the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Share {
@@ -246,8 +268,11 @@ pub enum Share {
     Mdx,
     /// A picture with a link, for a page in Markdown.
     Markdown,
+    /// The card on the clipboard, and as files.
+    Picture,
     Svg,
     Png,
+    Gif,
     Slide,
     SlidePng,
     Animation,
@@ -256,7 +281,7 @@ pub enum Share {
 }
 
 impl Share {
-    /// Whether it is only a file, and nothing is copied.
+    /// Whether no text is copied.
     pub fn is_file(self) -> bool {
         !matches!(self, Share::Link | Share::Html | Share::Mdx | Share::Markdown)
     }
@@ -327,7 +352,7 @@ pub enum Effect {
     Reveal(String),
     /// Copy this, and hand [`Msg::Copied`] back.
     Copy(String),
-    /// Save the charts in this form under this name, and hand [`Msg::Saved`] back.
+    /// Save or copy the picture in this form under this name, and hand [`Msg::Saved`] back.
     SavePicture(Share, String),
     /// Save a web page with this scenario under this name, and hand [`Msg::Saved`] back.
     SavePage(Scenario, String),
@@ -466,6 +491,8 @@ pub enum Overlay {
     Formats,
     Copy(Share, String),
     Picture(String),
+    /// The progress of a GIF, which will have this name.
+    Gif(String),
     /// What can happen to anything, at this instant or the one shown.
     AddFault(Option<Time>),
     /// What can become of the fault on this line of the script.

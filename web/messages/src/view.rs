@@ -13,6 +13,7 @@ mod panels;
 mod records;
 mod script;
 mod stage;
+mod tour;
 mod tree;
 mod verdict;
 
@@ -28,6 +29,7 @@ pub use panels::*;
 pub use records::*;
 pub use script::*;
 pub use stage::*;
+pub use tour::*;
 pub use tree::*;
 pub use verdict::*;
 
@@ -60,6 +62,8 @@ pub enum Query {
     Decided,
     Events,
     Faults,
+    /// The frames of a GIF, in these colours.
+    Film(Theme),
     /// The cluster, in this width and height.
     Flow((u32, u32)),
     /// The heights that suit the cluster at this width.
@@ -105,13 +109,18 @@ pub enum Query {
     Scripts(String),
     /// The settings that have these words.
     Settings(String),
+    /// The fields of the menu "Share".
+    Sharing,
     /// In a width.
     Stage(u32),
     Start,
     State,
     Sweep,
+    /// The script's title for others.
+    Title,
     /// The tokens of a text.
     Tokens(String),
+    Tour,
     /// The menu of the script's value that begins at this place.
     Value(u32),
     /// The values at the instant shown, for charts of this size.
@@ -141,6 +150,8 @@ pub enum View {
     Decided(Decided),
     Events(Events),
     Faults(Vec<Fault>),
+    /// Each frame as SVG, and how many milliseconds it stays.
+    Film(Vec<(String, u32)>),
     Flow(Cluster),
     /// The least without scrolling, and the one at which nothing gives way.
     FlowHeights(u32, u32),
@@ -170,12 +181,15 @@ pub enum View {
     Replay(String),
     Scripts(Scripts),
     Settings(Settings),
+    Sharing(Sharing),
     Stage(Stage),
     Start(Start),
     State(String),
     Sweep(Box<Sweep>),
+    Title(String),
     /// Start, end and kind of each token, in one flat list.
     Tokens(Vec<u32>),
+    Tour(Tour),
     Value(ValueMenu),
     /// The place of each value, and its words.
     Values(Vec<(Bounds, String)>),

@@ -60,7 +60,7 @@ impl Browser {
             Effect::Copy(text) => copy(text, on),
             Effect::SavePicture(form, name) => self.save_picture(form, name),
             Effect::SavePage(scenario, name) => wasm_bindgen_futures::spawn_local(async move {
-                let saved = save(single::page(&scenario).await, &name);
+                let saved = picture::save_if_made(single::page(&scenario).await, &name);
                 on.emit(Msg::Saved(Share::Page, saved));
             }),
             Effect::Store(change) => {
@@ -94,35 +94,21 @@ impl Browser {
     /// A picture keeps the colours that the page has now. Only that for Markdown may follow its
     /// reader's system, as the page around it will.
     fn save_picture(&self, form: Share, name: String) {
-        let theme = match dom::root("data-theme").and_then(|name| Theme::from_word(&name)) {
-            None if form != Share::Markdown => {
-                let is_dark = dom::matches_media("(prefers-color-scheme: dark)");
-                Some(if is_dark { Theme::Dark } else { Theme::Light })
-            }
-            theme => theme,
-        };
+        let theme =
+            if form == Share::Markdown { picture::chosen_theme() } else { Some(picture::theme()) };
         let on = self.on.clone();
         self.store.ask(Query::Picture(form, theme), move |view| {
             let View::Picture(svg) = view else { return on.emit(Msg::Saved(form, Saved::Failed)) };
             let (svg, name, on) = (Rc::clone(svg), name.clone(), on.clone());
             wasm_bindgen_futures::spawn_local(async move {
-                let address = picture::svg(&svg);
-                let address = match form.is_png() {
-                    true => picture::png(&address).await,
-                    false => Some(address),
+                let saved = match form {
+                    Share::Picture => picture::copy(&svg).await,
+                    _ if form.is_png() => picture::save_if_made(picture::png(&svg).await, &name),
+                    _ => picture::save_if_made(Some(picture::svg(&svg)), &name),
                 };
-                on.emit(Msg::Saved(form, save(address, &name)));
+                on.emit(Msg::Saved(form, saved));
             });
         });
-    }
-}
-
-/// Saves what is at an address, if it could be made.
-fn save(address: Option<String>, name: &str) -> Saved {
-    match address {
-        None => Saved::Failed,
-        Some(address) if picture::save(&address, name) => Saved::File,
-        Some(address) => Saved::Blocked(address),
     }
 }
 

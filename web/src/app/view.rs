@@ -1,6 +1,7 @@
 //! Where the parts of the page stand.
 
 use crate::browser::dom;
+use crate::components::tour::{Title, TourPanel};
 use crate::components::tree::TreeMenu;
 use crate::components::{
     cards::*, charts::Charts, charts::ChartsSoFar, charts::TablePanel, compare::ComparePanel,
@@ -83,7 +84,8 @@ impl Layout<'_> {
         let head = if ui.embed { frame_header(ui, page, x) } else { header(ui, page, x) };
         let side = if *self.reading { Some("reading") } else { page.editing.then_some("editing") };
         let learning = page.learning.then_some("learning");
-        let class = if is_brought { classes!("brought") } else { classes!(side, learning) };
+        let told = page.is_told.then_some(if ui.embed { "told" } else { "receiving" });
+        let class = if is_brought { classes!("brought") } else { classes!(side, learning, told) };
         // The story's buttons act on the run, so that comes back into sight.
         let reading = self.reading.setter();
         let onclick = move |event: MouseEvent| {
@@ -107,7 +109,9 @@ impl Layout<'_> {
                     if is_brought { <WorkspacePanel /> } else { { self.center() } }
                     if ui.embed && page.settings { { self.settings() } }
                 </main>
-                if !ui.embed && !is_brought { { views::pages(ui, page, &self.reading, x) } }
+                if !ui.embed && !is_brought && !page.is_told {
+                    { views::pages(ui, page, &self.reading, x) }
+                }
                 if let Some(Overlay::Setting(key, place)) = &page.overlay {
                     <div class="of-setting">
                         <TreeMenu of={MenuOf::Setting(key.clone())}
@@ -162,7 +166,9 @@ impl Layout<'_> {
         let has_pane = page.tab.has_pane() && run.is_some();
         let class =
             classes!("run", page.run.as_ref().map(|_| "panel"), has_pane.then_some("viewing"));
-        let is_plain = page.guessing || (page.lesson == Some(false) && !page.editing);
+        let is_receiving = page.is_told && !embed;
+        let is_plain =
+            is_receiving || page.guessing || (page.lesson == Some(false) && !page.editing);
         let open = match page.overlay {
             Some(Overlay::Node(node)) => Some(node),
             _ => None,
@@ -172,6 +178,7 @@ impl Layout<'_> {
                 { self.banners() }
                 if page.empty { <Empty /> }
                 if page.errors && (embed || page.run.is_none()) { <NoRun /> }
+                if page.is_told { <Title /> }
                 if run.is_some() { <VerdictPanel /> }
                 if !embed { { more::experiment(page.overlay.as_ref()) } }
                 <div {class}>
@@ -186,19 +193,28 @@ impl Layout<'_> {
                             </div>
                         }
                         <Flow {open} is_editable={!is_plain} />
-                        if !embed {
-                            <Splitter pane={Pane::Cluster} label={self.x.resize_cluster} />
-                        }
-                        <Transport run={run.clone()} tab={page.tab} {is_plain}
-                            overlay={page.overlay.clone()} />
+                        <TourPanel {is_receiving} />
+                        if !is_receiving { { self.transport(run, is_plain) } }
                     }
                     if let Some(run) = run {
                         <Charts time={run.time} end={run.end} overlay={page.overlay.clone()}
-                            clock={run.clock.clone()}
+                            clock={run.clock.clone()} is_fixed={is_receiving}
                             asks_when={page.tab == Tab::Why && !embed && page.lesson.is_none()} />
                     }
                 </div>
             </div>
+        }
+    }
+
+    fn transport(&self, run: &ShownRun, is_plain: bool) -> Html {
+        html! {
+            <>
+                if !self.ui.embed {
+                    <Splitter pane={Pane::Cluster} label={self.x.resize_cluster} />
+                }
+                <Transport run={run.clone()} tab={self.page.tab} {is_plain}
+                    overlay={self.page.overlay.clone()} />
+            </>
         }
     }
 

@@ -38,11 +38,8 @@ pub fn open_file(then: impl FnOnce(Vec<u8>) + 'static) {
             if super::brought::take_if_foreign(&file).await {
                 return;
             }
-            // One byte more than the limit shows that a file is too large.
-            let most = crate::msg::FILE_MAX + 1;
-            let Ok(part) = file.slice_with_f64_and_f64(0.0, most as f64) else { return };
-            if let Ok(buffer) = JsFuture::from(part.array_buffer()).await {
-                then(js_sys::Uint8Array::new(&buffer).to_vec());
+            if let Some(bytes) = bytes_of(&file).await {
+                then(bytes);
             }
         });
     });
@@ -61,6 +58,14 @@ pub fn choose(selector: &str, value: &str) {
 pub fn takes_keys(event: &Event) -> bool {
     let own = "input:not([type=range]), textarea, select, [contenteditable=true], [role=menu]";
     is_within(event, own)
+}
+
+/// The bytes of a file, as far as the page reads one.
+pub async fn bytes_of(file: &web_sys::File) -> Option<Vec<u8>> {
+    // One byte more than the limit shows that a file is too large.
+    let most = crate::msg::FILE_MAX + 1;
+    let part = file.slice_with_f64_and_f64(0.0, most as f64).ok()?;
+    Some(js_sys::Uint8Array::new(&JsFuture::from(part.array_buffer()).await.ok()?).to_vec())
 }
 
 /// Whether a key that presses buttons would press the element.

@@ -1,32 +1,77 @@
 //! Pictures for the reader's files.
 
-use wasm_bindgen::JsCast;
+use super::dom;
+use crate::msg::{Saved, Theme};
+use js_sys::{Array, Promise};
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement};
+use web_sys::HtmlAnchorElement;
 
-/// Pixels of a PNG for each CSS pixel: sharp on most screens.
-const SCALE: u32 = 2;
+// From `web/js/src/start/pictures.js`.
+#[wasm_bindgen(js_namespace = ["highwaterStart", "pictures"])]
+extern "C" {
+    #[wasm_bindgen(js_name = png)]
+    fn make_png(svg: &str) -> Promise;
+
+    #[wasm_bindgen(js_name = gif)]
+    fn make_gif(frames: &Array, progress: &JsValue) -> Promise;
+
+    /// Must be called within the click. [`copy`] then has the picture follow.
+    #[wasm_bindgen(js_name = reserveClipboard)]
+    pub fn reserve_clipboard();
+
+    #[wasm_bindgen(js_name = copy)]
+    fn copy_png(svg: &str) -> Promise;
+}
+
+/// The colours that the page has now.
+pub fn theme() -> Theme {
+    let is_dark = dom::matches_media("(prefers-color-scheme: dark)");
+    chosen_theme().unwrap_or(if is_dark { Theme::Dark } else { Theme::Light })
+}
+
+/// `None` if the page follows the reader's system.
+pub fn chosen_theme() -> Option<Theme> {
+    dom::root("data-theme").and_then(|name| Theme::from_word(&name))
+}
 
 pub fn svg(document: &str) -> String {
     let text: String = js_sys::encode_uri_component(document).into();
     format!("data:image/svg+xml;charset=utf-8,{text}")
 }
 
-/// An address that holds the picture at `address` as a PNG; `None` if the browser does not draw it.
-pub async fn png(address: &str) -> Option<String> {
-    let image = HtmlImageElement::new().ok()?;
-    image.set_src(address);
-    JsFuture::from(image.decode()).await.ok()?;
-    let canvas: HtmlCanvasElement =
-        super::document().create_element("canvas").ok()?.dyn_into().ok()?;
-    canvas.set_width(image.width() * SCALE);
-    canvas.set_height(image.height() * SCALE);
-    let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    let (width, height) = (f64::from(canvas.width()), f64::from(canvas.height()));
-    context
-        .draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)
-        .ok()?;
-    canvas.to_data_url().ok()
+/// An address that holds an SVG document as a PNG, with the script that it carries.
+pub async fn png(svg: &str) -> Option<String> {
+    JsFuture::from(make_png(svg)).await.ok()?.as_string()
+}
+
+/// An address that holds these frames as a GIF. `progress` gets the percent that are done, and says
+/// whether to go on.
+pub async fn gif(
+    frames: &[(String, u32)],
+    progress: impl Fn(u32) -> bool + 'static,
+) -> Option<String> {
+    let frames = frames.iter().map(|(svg, millis)| Array::of2(&svg.into(), &(*millis).into()));
+    let progress = Closure::<dyn Fn(u32) -> bool>::new(progress);
+    JsFuture::from(make_gif(&frames.collect(), progress.as_ref())).await.ok()?.as_string()
+}
+
+/// Puts an SVG document on the clipboard as a PNG.
+pub async fn copy(svg: &str) -> Saved {
+    match JsFuture::from(copy_png(svg)).await.map(|address| address.as_string()) {
+        Ok(None) => Saved::File,
+        Ok(Some(address)) => Saved::Blocked(address),
+        Err(_) => Saved::Failed,
+    }
+}
+
+/// Saves what is at an address, if it could be made.
+pub fn save_if_made(address: Option<String>, name: &str) -> Saved {
+    match address {
+        None => Saved::Failed,
+        Some(address) if save(&address, name) => Saved::File,
+        Some(address) => Saved::Blocked(address),
+    }
 }
 
 /// Saves what is at `address` as a file. False in a sandbox, where browsers ignore it.

@@ -12,6 +12,7 @@ pub use table::TablePanel;
 use super::decided::DecidedRow;
 use super::faults::FaultTrack;
 use super::scrub::Scrub;
+use super::tour::NoteMarks;
 use super::tree::TreeMenu;
 use crate::browser::dom;
 use crate::msg::{Msg, Overlay, WindowChange};
@@ -34,7 +35,7 @@ use yew::prelude::*;
 /// Charts that are lower than this have no room for the values under the pointer.
 const COMPACT: u32 = 170;
 /// What handles pointers by itself.
-const CONTROLS: &str = "button, input, select, .fault, .popup";
+const CONTROLS: &str = "button, input, select, .fault, .note-mark, .popup";
 
 #[derive(Properties, PartialEq)]
 pub struct ChartsProps {
@@ -147,6 +148,7 @@ fn timeline(props: &ChartsProps, drawing: &Drawing) -> Html {
                     end={props.end} overlay={props.overlay.clone()} />
             }
             <Scrub time={props.time} {from} {to} />
+            <NoteMarks window={(from, to)} />
         </>
     }
 }

@@ -1,5 +1,6 @@
 //! What lies over the page: help, a link to copy, notes.
 
+use super::gif::GifDialog;
 use super::header::{DOCS, FIDELITY};
 use super::icon::icon;
 use super::legend::LegendDialog;
@@ -68,6 +69,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         Some(Overlay::Help) => help(&ui, props.shortcuts, x),
         Some(Overlay::Legend) => html! { <LegendDialog /> },
         Some(Overlay::Copy(form, text)) => text_to_copy(*form, text, x),
+        Some(Overlay::Gif(name)) => html! { <GifDialog name={name.clone()} /> },
         Some(Overlay::Picture(address)) => picture_to_save(address, x),
         _ => Html::default(),
     }
@@ -152,7 +154,7 @@ fn text_to_copy(form: Share, text: &str, x: &'static Texts) -> Html {
     }
 }
 
-/// A picture to save by hand, where the page may not save files.
+/// A picture to copy or save by hand, where the page may not do that.
 fn picture_to_save(address: &str, x: &'static Texts) -> Html {
     html! {
         <Dialog class="copy" title={x.share}>

@@ -11,6 +11,8 @@ const ITEMS: &str = "[role^=menuitem]";
 #[derive(Clone, PartialEq)]
 pub enum Row {
     Heading(&'static str),
+    /// What holds for the rows above.
+    Remark(&'static str),
     Line,
     Item(Item),
     /// Items side by side, of which one is chosen: its `data-testid`, and its name.
@@ -61,14 +63,22 @@ pub struct Dropdown {
 
 impl Dropdown {
     pub fn draw(self, ui: &Ui) -> Html {
+        self.draw_with(ui, None)
+    }
+
+    /// The same with a panel that is open in place of the rows.
+    pub fn draw_with(self, ui: &Ui, panel: Option<Html>) -> Html {
         let Dropdown { id, class, label, title, opens, rows } = self;
-        let toggle = ui.say(Msg::Open(rows.is_none().then_some(opens)));
+        let is_open = rows.is_some() || panel.is_some();
+        let popup = if opens == Overlay::Share { "dialog" } else { "menu" };
+        let toggle = ui.say(Msg::Open((!is_open).then_some(opens)));
         html! {
             <div class={classes!("dropdown", id)}>
                 <button {class} onclick={toggle} title={(title != label).then_some(title)}
-                    aria-haspopup="menu" aria-expanded={rows.is_some().to_string()}
+                    aria-haspopup={popup} aria-expanded={is_open.to_string()}
                     data-testid={id}>{ label }</button>
                 if let Some(rows) = rows { <List {id} {title} {rows} /> }
+                { panel }
             </div>
         }
     }
@@ -117,6 +127,7 @@ fn List(props: &ListProps) -> Html {
 fn row(ui: &Ui, row: &Row) -> Html {
     match row {
         Row::Heading(words) => html! { <h2 role="none">{ *words }</h2> },
+        Row::Remark(words) => html! { <p class="remark" role="none">{ *words }</p> },
         Row::Line => html! { <hr /> },
         Row::Item(item) => button(ui, item),
         Row::Choice(id, name, items) => html! {

@@ -2,8 +2,9 @@
 
 use super::dropdown::Dropdown;
 use super::icon::icon;
+use super::more;
 use super::preset_menu::PresetMenu;
-use super::{more, share_menu};
+use super::share_menu::{SharePanel, other_formats};
 use crate::browser::{address, dom};
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{Desk, Msg, Overlay};
@@ -21,13 +22,16 @@ const NARROW: &str = "(max-width: 959px)";
 pub fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     let (open, is_brought) = (page.overlay.as_ref(), page.desk == Desk::Brought);
     let is_narrow = open.is_some() && dom::matches_media(NARROW);
-    let mut forms = share_menu::rows(open, x);
+    let mut forms = (open == Some(&Overlay::Formats)).then(|| other_formats(x));
     let rows = match open {
         Some(Overlay::More) => Some(more::rows(page, is_narrow)),
         _ => forms.take_if(|_| is_narrow),
     };
+    let sharer = if is_narrow { "more" } else { "share-menu" };
     let menu = |id, class, label, opens, rows| {
-        Dropdown { id, class, label, title: label, opens, rows }.draw(ui)
+        let is_sharing = open == Some(&Overlay::Share) && id == sharer;
+        let panel = is_sharing.then(|| html! { <SharePanel opener={id} /> });
+        Dropdown { id, class, label, title: label, opens, rows }.draw_with(ui, panel)
     };
     let skip = Callback::from(|_: MouseEvent| dom::focus("#cluster"));
     let name = if is_brought { x.presets.into() } else { page.name.clone() };
@@ -35,12 +39,18 @@ pub fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
         <header class="bar">
             <button class="skip" onclick={skip}>{ x.skip_to_cluster }</button>
             <h1 class="brand" title={x.tagline}>{ x.app_name }</h1>
-            <PresetMenu {name} open={open == Some(&Overlay::Presets)} />
+            if page.is_told {
+                <span class="what">{ x.simulator }</span>
+            } else {
+                <PresetMenu {name} open={open == Some(&Overlay::Presets)} />
+            }
             <span class="grow"></span>
             <a class="button quiet wide" href={x.article_address} title={x.article_help}
                 data-testid="article">{ x.article }</a>
-            <button class="quiet wide" onclick={ui.say(Msg::Desk(Desk::Brought))}
-                data-testid="check-setup">{ x.check_setup }</button>
+            if !page.is_told {
+                <button class="quiet wide" onclick={ui.say(Msg::Desk(Desk::Brought))}
+                    data-testid="check-setup">{ x.check_setup }</button>
+            }
             { language(ui, x) }
             // No link holds the reader's files.
             if !is_brought { { menu("share-menu", "wide", x.share, Overlay::Share, forms) } }

@@ -75,26 +75,3 @@ impl Control {
         Some(svg::render(&picture, Theme::Auto))
     }
 }
-
-/// Width of a picture that leaves the page, in CSS pixels: that of a column of text on most sites.
-const PICTURE_WIDTH: u32 = 800;
-
-/// Draws the charts of a run under a heading, as an SVG document that needs no page around it.
-pub fn picture(
-    (done, beside): (&Done, Option<&Contrasted>),
-    (partition, is_whole): Shown,
-    heading: &svg::Heading,
-    theme: Theme,
-    lang: Lang,
-) -> String {
-    let options = Options { width: PICTURE_WIDTH, partition, language: lang, ..Options::default() };
-    let picture = done.with_extras(beside, lang, |extras| {
-        Chart::with_extras(
-            (&done.run, &done.account),
-            &options,
-            &mut done.charts.borrow_mut(),
-            Extras { is_whole, ..extras },
-        )
-    });
-    svg::render_under(heading, &picture, theme)
-}

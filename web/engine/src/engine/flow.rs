@@ -2,9 +2,8 @@
 
 use super::run::Done;
 use crate::i18n::Lang;
-use highwater_chart::{ClusterPicture, Cover, Severity};
+use highwater_chart::{ClusterPicture, Cover};
 use highwater_explain::Synopsis;
-use highwater_explain::headline::Tone;
 use highwater_protocol::PartitionId;
 use std::cell::RefCell;
 
@@ -43,21 +42,10 @@ impl Done {
         kept.clone()
     }
 
-    /// The heading of a slide or an animation of the script `text`, which may have another `title`.
-    pub fn cover(&self, text: &str, title: Option<&str>, of: PartitionId, lang: Lang) -> Cover {
+    /// The heading of a slide or an animation of the script `text`.
+    pub fn cover(&self, text: &str, title: &str, of: PartitionId, lang: Lang) -> Cover {
         let why = self.analysis();
-        cover(Synopsis::new((text, &self.plan), &why, &self.assessment, of, lang), title)
+        let synopsis = Synopsis::new((text, &self.plan), &why, &self.assessment, of, lang);
+        Cover::of(synopsis, Some(title), lang)
     }
-}
-
-fn cover(synopsis: Synopsis, title: Option<&str>) -> Cover {
-    let severity = |tone| match tone {
-        Tone::Neutral => Severity::Neutral,
-        Tone::Good => Severity::Good,
-        Tone::Fair => Severity::Warning,
-        Tone::Bad => Severity::Bad,
-    };
-    let Synopsis { title: own, release, verdict, settings } = synopsis;
-    let verdict = verdict.into_iter().map(|(sentence, tone)| (sentence, severity(tone))).collect();
-    Cover { title: title.map_or(own, str::to_owned), release, verdict, settings }
 }

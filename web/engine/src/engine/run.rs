@@ -17,6 +17,7 @@ use highwater_protocol::{FactId, Micros, PartitionId, Time};
 use highwater_report::metrics::{Timeline, moved};
 use highwater_report::{ExpectReport, GuaranteeReport, expect};
 use highwater_scenario::Plan;
+use highwater_scenario::notes::Note;
 use highwater_scenario::wall::WallClock;
 use highwater_sim::pause::{Task, pause};
 use highwater_sim::run::checkpoints::Checkpoints;
@@ -179,6 +180,7 @@ async fn analyse((text, plan): (String, Rc<Plan>), run: Run, first: Option<Time>
         flowing: Default::default(),
         checked: OnceCell::new(),
         metrics: OnceCell::new(),
+        notes: OnceCell::new(),
         figures: OnceCell::new(),
     }
 }
@@ -211,6 +213,7 @@ pub struct Done {
     pub(super) flowing: [RefCell<Option<Rc<Flowing>>>; 2],
     pub(super) checked: OnceCell<Vec<GuaranteeReport>>,
     metrics: OnceCell<Vec<Timeline>>,
+    pub(super) notes: OnceCell<Vec<Note>>,
     pub(super) figures: OnceCell<Figures>,
     pub roster: Rc<Roster>,
     pub outcome: Outcome,

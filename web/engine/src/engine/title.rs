@@ -42,5 +42,6 @@ pub fn gist(text: &str, lang: Lang) -> String {
 pub fn plot(text: &str) -> String {
     let lines = text.lines().map(|line| line.split('#').next().unwrap_or_default().trim());
     let happens = lines.filter(|line| line.starts_with("at ") || line.starts_with("run "));
+    let happens = happens.filter(|line| line.split_whitespace().nth(2) != Some("note"));
     shortened(&happens.collect::<Vec<_>>().join(" · "))
 }

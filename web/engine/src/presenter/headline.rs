@@ -21,6 +21,7 @@ impl State {
     pub(super) fn is_opening(&self) -> bool {
         self.preset == Some(engine::first_preset())
             && self.lessons.place.is_none()
+            && !self.is_receiving()
             && self.before.contrasted.is_none()
             && matches!(self.next_step(), Next::Crash(_))
     }
@@ -39,8 +40,10 @@ impl State {
         let second = match compared {
             // The reason can be a lesson's answer.
             _ if self.is_learning() => Some(String::new()),
-            // A frame has no table.
-            Some(it) if self.embed => joined([Some(it.contrast.in_one_line(lang)), self.price(it)]),
+            // A frame and the receiver's screen have no table.
+            Some(it) if self.embed || self.is_receiving() => {
+                joined([Some(it.contrast.in_one_line(lang)), self.price(it)])
+            }
             _ => compared
                 .and_then(|it| self.changes(it))
                 .or_else(|| done.answer(lang).map(|story| story.reason.clone())),

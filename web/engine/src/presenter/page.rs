@@ -17,6 +17,7 @@ impl State {
             desk: self.desk,
             tab: self.tab,
             editing: self.editing,
+            is_told: self.tour.is_told,
             overlay: self.overlay.clone(),
             note: self.note.clone(),
             settings: self.settings.is_some(),

@@ -22,11 +22,7 @@ pub(super) fn current(story: &Story, time: Time) -> impl Iterator<Item = bool> {
 impl Snapshot<'_> {
     pub(super) fn steps(&self, story: &Story) -> Steps {
         let step = |(step, is_now): (&Step, bool)| StoryStep {
-            // At a wait's first instant, the picture has nothing to show yet.
-            time: match step.waits.iter().max_by_key(|(from, to)| to.since(*from)) {
-                Some((from, to)) if step.is_wait => Time(from.0.midpoint(to.0)),
-                _ => step.when.0,
-            },
+            time: step.instant(),
             numbers: step.numbers.clone(),
             label: step.time(),
             text: step.text.clone(),

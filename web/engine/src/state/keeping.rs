@@ -7,8 +7,9 @@ use crate::AttrValue;
 use crate::engine::{self, Preset};
 use crate::i18n::Lang;
 use crate::library::{Change, Library, OwnScript, ScriptId, TEXT_MAX};
-use crate::msg::{Desk, Effect, Own};
+use crate::msg::{Desk, Effect, Own, TourMove};
 use crate::shared::Shared;
+use highwater_scenario::link::picture;
 use highwater_scenario::secrets::mask;
 use highwater_scenario::text::Text;
 use highwater_scenario::title::earlier_example;
@@ -93,19 +94,27 @@ impl State {
             }
             Own::Import(text) if engine::is_lesson(&text) => self.bring(text, Origin::Link),
             Own::Import(text) => self.add_own(text),
-            Own::ImportFile(bytes) => match Text::decode(&bytes) {
-                Ok(text) => return self.own(Own::Import(text.normalized())),
-                Err(error) => {
-                    // The menu would cover the note.
-                    self.overlay = None;
-                    let (reason, help) = (error.message(self.lang), error.help(self.lang));
-                    self.say(self.texts().file_unreadable(&reason, help), false);
-                }
-            },
+            Own::ImportFile(bytes) => self.import_file(&bytes),
             Own::Stored(stored) => self.learn(Library::read(&stored)),
             Own::NotStored => self.warn(),
         }
         self.rename();
+    }
+
+    /// Opens a script, a lesson, or a picture that carries a script.
+    fn import_file(&mut self, bytes: &[u8]) {
+        let (reason, help) = match (picture::fragment_in(bytes), Text::decode(bytes)) {
+            (Some(Ok(fragment)), _) => {
+                self.load_fragment(&fragment);
+                return self.move_on_tour(TourMove::Leave);
+            }
+            (None, Ok(text)) => return self.own(Own::Import(text.normalized())),
+            (Some(Err(error)), _) => (error.message(self.lang), error.help(self.lang)),
+            (None, Err(error)) => (error.message(self.lang), error.help(self.lang)),
+        };
+        // The menu would cover the note.
+        self.overlay = None;
+        self.say(self.texts().file_unreadable(&reason, help), false);
     }
 
     /// Gives the page the name of its script.
@@ -122,9 +131,13 @@ impl State {
         self.given_name().map_or_else(by_text, str::to_owned)
     }
 
+    pub(super) fn own_id(&self) -> Option<ScriptId> {
+        if let Origin::Own(id) = self.keeping.origin { Some(id) } else { None }
+    }
+
     /// What the reader has called the script.
-    pub(super) fn given_name(&self) -> Option<&str> {
-        let Origin::Own(id) = self.keeping.origin else { return None };
+    pub fn given_name(&self) -> Option<&str> {
+        let id = self.own_id()?;
         self.library.find(id).map(|script| script.name.as_str()).filter(|name| !name.is_empty())
     }
 

@@ -133,7 +133,7 @@ impl State {
     pub fn has_controls(&self) -> bool {
         let only_watches =
             self.lessons.step().is_some_and(|it| it.goal.is_empty()) && !self.editing;
-        !(self.is_guest || self.lessons.is_guessing() || only_watches)
+        !(self.is_guest || self.is_receiving() || self.lessons.is_guessing() || only_watches)
     }
 
     pub fn flowing(&self) -> Option<Rc<Flowing>> {

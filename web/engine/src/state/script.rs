@@ -1,6 +1,7 @@
 //! The script: typed, loaded, changed by controls, read and run.
 
 use super::keeping::Origin;
+use super::touring::Touring;
 use super::{Arrival, Stage, State, Work};
 use crate::AttrValue;
 use crate::engine::{self, Done, Script};
@@ -8,6 +9,7 @@ use crate::library::Library;
 use crate::msg::{Desk, Effect, Overlay, Tab};
 use crate::shared::Shared;
 use crate::view::Instead;
+use highwater_explain::tour;
 use highwater_protocol::Time;
 use highwater_scenario::link::{self, Link, Window};
 use highwater_scenario::presets::menu;
@@ -135,9 +137,11 @@ impl State {
         self.choose_partition(&done, Some(&arrival).filter(|_| !stays));
         self.window = arrival.window;
         let within = |it: Window| done.interesting.clamp(it.from, it.to);
-        let first = arrival.time.or(arrival.window.map(within)).unwrap_or(done.interesting);
-        let is_open =
-            !stays && !arrival.is_linked && arrival.why.is_none() && arrival.window.is_none();
+        let told = done.notes().iter().map(|note| note.time).filter(|_| self.tour.is_told);
+        let best = tour::nearest(told, done.interesting);
+        let first = arrival.time.or(arrival.window.map(within)).unwrap_or(best);
+        let is_chosen = arrival.is_linked || arrival.why.is_some() || arrival.window.is_some();
+        let is_open = !stays && !is_chosen && !self.tour.is_told;
         let linked = arrival.why.and_then(|it| done.asked_at(it, arrival.time, self.partition));
         (self.done, self.inquiry) = (Some(done), None);
         self.contrast();
@@ -280,6 +284,7 @@ impl State {
                 self.theme = view.theme.or(self.theme);
                 self.effects.push(self.dress());
                 self.open_link(highwater_scenario::text::normalize(&text));
+                self.tell_if_shared(&view, &text);
                 self.is_partition_alone = is_alone;
                 self.open_earlier(fragment);
                 self.open_linked_sweep(fragment);
@@ -301,7 +306,9 @@ impl State {
             self.undo.push(self.text.clone());
         }
         (self.overlay, self.is_partition_alone) = (None, false);
-        self.settings = None;
+        (self.settings, self.tour) = (None, Touring::default());
+        self.changed = AttrValue::default();
+        self.forget_draft();
         self.stop_watching();
         self.playing = None;
         // Otherwise a run that is nearly over would take the instant meant for this script.

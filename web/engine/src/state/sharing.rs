@@ -1,14 +1,11 @@
 //! Links to what is shown, and what a reload finds again.
 
 use super::{Arrival, State, single};
-use crate::engine::{self, Heading, PictureTheme, join};
-use crate::i18n::Lang;
-use crate::msg::{Effect, Overlay, Saved, Share, Tab, Theme};
+use crate::engine::{self, join};
+use crate::msg::{Effect, Overlay, Share, Tab};
 use crate::text::{instant, snippet};
 use crate::view::{Fate, Filter, Zoom};
-use highwater_chart::{Sheet, animation, slide_with};
-use highwater_scenario::link::{self, LinkError, Selection, View};
-use highwater_scenario::secrets::mask;
+use highwater_scenario::link::{self, LinkError, SHARED, Selection, View};
 use highwater_scenario::{presets, title};
 
 /// What links call the tail of the logs, and the story behind a reason.
@@ -28,28 +25,26 @@ const LESSON_FRAME: Frame = ("?bare", 1_100);
 
 /// A link to a script, with its passwords masked.
 fn encode(text: &str) -> Result<String, LinkError> {
-    let (text, view) = (&*mask(text), View::default());
-    match link::encode(text, &view) {
-        // The short form holds statements; what is none may need the plain one.
-        Err(LinkError::NotFaithful) => link::encode_plain(text, &view),
-        made => made,
-    }
+    link::encode_masked(text, &View::default())
 }
 
 impl State {
     /// The fragment that leads to the script and the instant shown, by the link last made.
     pub fn fragment(&self) -> String {
-        self.link.as_ref().map_or_else(String::new, |(_, script)| self.fragment_to(script))
+        self.link
+            .as_ref()
+            .map_or_else(String::new, |(_, script)| self.fragment_to(script, self.is_receiving()))
     }
 
     /// The same for others, who get the name that the reader gave the script too.
-    fn fragment_with_name(&self) -> String {
-        let link = self.given_name().and_then(|name| encode(&engine::named(&self.text, name)).ok());
-        link.map_or_else(|| self.fragment(), |script| self.fragment_to(&script))
+    pub(super) fn fragment_for_others(&self, is_told: bool) -> String {
+        let named = self.given_name().map(|name| engine::named(&self.text, name));
+        let link = encode(named.as_deref().unwrap_or(&self.text));
+        link.map_or_else(|_| self.fragment(), |script| self.fragment_to(&script, is_told))
     }
 
-    /// A link to a script, and to the instant shown in it.
-    pub(super) fn fragment_to(&self, script: &str) -> String {
+    /// A link to a script, and to the instant shown in it. `is_told` opens the receiver's screen.
+    pub(super) fn fragment_to(&self, script: &str, is_told: bool) -> String {
         // Until its run is done, the page shows another script's, or nothing.
         let Arrival { time, partition, why, window, .. } =
             self.arrival.clone().unwrap_or_else(|| self.shown());
@@ -58,7 +53,8 @@ impl State {
             let (topic, partition) = (topic.to_owned(), number.parse().ok()?);
             Some(Selection { topic, partition, broker: None })
         });
-        let view = View { time, selection, why, charts: self.view_names(), ..View::default() };
+        let charts = self.view_names().into_iter().chain(is_told.then(|| SHARED.to_owned()));
+        let view = View { time, selection, why, charts: charts.collect(), ..View::default() };
         let window = window.map(|it| it.to_string()).unwrap_or_default();
         format!("{script}{view}{window}{}{}", self.before.link, self.sweep_link())
     }
@@ -136,9 +132,10 @@ impl State {
     /// Hands out what is shown in the form that the reader asked for.
     pub(super) fn share(&mut self, form: Share) {
         self.overlay = None;
+        self.write_draft();
         let drawn = form.is_file() || form == Share::Markdown;
-        if drawn && !self.can_draw() {
-            return self.say(self.texts().nothing_to_draw.to_owned(), false);
+        if drawn && !self.is_ready_to_draw(form) {
+            return;
         }
         if !form.is_file() {
             let lesson = self.lesson_fragment().filter(|_| form != Share::Markdown);
@@ -150,7 +147,7 @@ impl State {
                 None if matches!(form, Share::Html | Share::Mdx) => {
                     (SCRIPT_FRAME, self.frame_fragment())
                 }
-                None => (SCRIPT_FRAME, self.fragment_with_name()),
+                None => (SCRIPT_FRAME, self.fragment_for_others(true)),
             };
             let text = self.shared_text(form, frame, &fragment);
             if !self.embed {
@@ -160,8 +157,10 @@ impl State {
             self.copying = Some((form, text.clone()));
             self.effects.push(Effect::Copy(text));
         }
-        if drawn {
-            self.effects.push(Effect::SavePicture(form, self.picture_name(form)));
+        match form {
+            Share::Gif => self.overlay = Some(Overlay::Gif(self.picture_name(form))),
+            _ if drawn => self.effects.push(Effect::SavePicture(form, self.picture_name(form))),
+            _ => {}
         }
     }
 
@@ -171,27 +170,31 @@ impl State {
         if tab == Tab::Charts || !tab.is_in_frames() {
             self.tab = Tab::Flow;
         }
-        let fragment = self.fragment_with_name();
+        let fragment = self.fragment_for_others(true);
         self.tab = tab;
         fragment
     }
 
-    /// The address of the example's own page, which has a preview, if that is what is shown.
+    /// The address of the example's own page, if its preview has the result that is shown. The
+    /// first example's page has a crash that its script lacks.
     fn example_page(&self) -> Option<String> {
         let is_plain = self.given_name().is_none()
             && self.before.link.is_empty()
             && self.lessons.place.is_none();
         let example = engine::preset_of(&self.text).filter(|_| self.has_pages && is_plain)?;
+        if example == engine::first_preset() || !title::is_example_as_published(&self.text) {
+            return None;
+        }
         let folder = &self.address[..=self.address.rfind('/')?];
         Some(format!("{folder}{}.html", presets::site_path("examples", example.id, self.lang)))
     }
 
-    /// Readers of a frame haven't seen the example that a script began as, so it isn't "edited".
-    fn frame_name(&self) -> String {
+    /// The title for a reader who hasn't seen the script.
+    pub fn title_for_others(&self) -> String {
         match self.given_name() {
             Some(name) => name.to_owned(),
             None if self.lessons.place.is_some() => self.name.clone(),
-            None => title::of(&self.text, self.lang),
+            None => title::for_others(&self.text, self.lang),
         }
     }
 
@@ -199,13 +202,13 @@ impl State {
         let link =
             format!("{}{fragment}", self.example_page().unwrap_or_else(|| self.address.clone()));
         let frame = format!("{}{query}{fragment}", self.address);
-        let title = || self.texts().frame_title(&self.frame_name());
+        let title = || self.texts().frame_title(&self.title_for_others());
         match form {
             Share::Html | Share::Mdx => {
                 snippet::frame(&frame, &title(), height, form == Share::Mdx)
             }
             Share::Markdown => {
-                let words = format!("{}. {}", self.script_title(), self.sentence());
+                let words = format!("{}. {}", self.title_for_others(), self.sentence());
                 snippet::markdown(&self.picture_name(form), &words, &link)
             }
             _ => link,
@@ -236,87 +239,6 @@ impl State {
         let said = if is_in_file { join(&said, x.link_in_file) } else { said };
         let said = if self.has_secret() { join(&said, x.secret_masked) } else { said };
         self.say(said, false);
-    }
-
-    /// Whether the charts show what the script says.
-    fn can_draw(&self) -> bool {
-        self.done.is_some() && self.script.runs() && self.job.is_none()
-    }
-
-    fn sentence(&self) -> String {
-        let done = self.done.as_ref();
-        done.map_or_else(String::new, |done| done.assessment.first_line(self.lang))
-    }
-
-    /// The picture of a form, under the script's title and its verdict, as an SVG document.
-    pub fn picture(&self, form: Share, theme: Option<Theme>) -> Option<String> {
-        let (done, partition, lang) = (self.done.as_ref()?, self.partition, self.lang);
-        let mut cover = done.cover(&self.text, self.given_name(), partition, lang);
-        // The first example's title is an invitation, and not yet what its picture shows.
-        let mut actions = done.run.schedule().actions.iter();
-        if cover.title == engine::first_preset().title.get(lang)
-            && !actions.any(|it| matches!(it.action, highwater_sim::Action::Crash(_)))
-        {
-            cover.title = engine::gist(&self.text, lang);
-        }
-        let beside = self.before.contrasted.as_deref();
-        let compared = beside.map(|it| it.contrast.in_one_line(lang));
-        let window = self.zoomed().map(|_| self.window());
-        let is_dark = theme == Some(Theme::Dark);
-        let sheet = Sheet { width: Sheet::WIDTH, is_dark, language: lang };
-        Some(match form {
-            Share::Slide | Share::SlidePng => {
-                compared.into_iter().for_each(|sentence| cover.compare(sentence));
-                done.with_extras(beside, lang, |extras| {
-                    slide_with(
-                        (&done.run, &done.account),
-                        self.pictured(),
-                        window,
-                        &cover,
-                        sheet,
-                        extras,
-                    )
-                })
-            }
-            Share::Animation => {
-                let flowing = done.flowing(self.pictured(), false, lang)?;
-                animation((&flowing.flow, &done.run), window, &cover, sheet)
-            }
-            _ => {
-                let sentence = compared.unwrap_or_else(|| self.sentence());
-                let heading = Heading { title: cover.title, sentence };
-                let theme = match theme {
-                    None => PictureTheme::Auto,
-                    Some(Theme::Light) => PictureTheme::Light,
-                    Some(Theme::Dark) => PictureTheme::Dark,
-                };
-                engine::picture((done, beside), self.pictured(), &heading, theme, lang)
-            }
-        })
-    }
-
-    pub fn picture_name(&self, form: Share) -> String {
-        let title = engine::name(&self.text, self.preset, Lang::En);
-        let kind = match form {
-            Share::Slide | Share::SlidePng => "-slide",
-            Share::Animation => "-animation",
-            _ => "",
-        };
-        let ending = if form.is_png() { "png" } else { "svg" };
-        format!("{}{kind}.{ending}", snippet::file_name(&title))
-    }
-
-    pub(super) fn saved(&mut self, form: Share, saved: Saved) {
-        match (form, saved) {
-            // The note on the text that was copied names the picture too.
-            (Share::Markdown, _) => {}
-            (_, Saved::File) => {
-                let said = self.texts().picture_saved(&self.picture_name(form));
-                self.say(said, false);
-            }
-            (_, Saved::Blocked(picture)) => self.overlay = Some(Overlay::Picture(picture)),
-            (_, Saved::Failed) => self.say(self.texts().picture_failed.to_owned(), false),
-        }
     }
 
     /// Keeps what the reader wrote, and writes the address.

@@ -40,7 +40,10 @@ impl State {
             _ if self.text.trim().is_empty() => return Scenario::default(),
             _ => {
                 let named = self.given_name().map(|name| engine::named(&self.text, name));
-                (named.unwrap_or_else(|| self.text.to_string()), self.fragment_to(""))
+                (
+                    named.unwrap_or_else(|| self.text.to_string()),
+                    self.fragment_to("", self.is_receiving()),
+                )
             }
         };
         Scenario { text: mask(&text).into_owned(), view }
@@ -55,6 +58,7 @@ impl State {
 
     pub(super) fn save_page(&mut self) {
         self.overlay = None;
+        self.write_draft();
         let (x, scenario) = (self.texts(), self.scenario());
         if scenario.text.len() > TEXT_MAX {
             return self.say(x.page_too_long(&(TEXT_MAX / 1000).to_string()), false);

@@ -2,8 +2,8 @@
 
 use super::State;
 use highwater_chart::{Motion, Step};
+use highwater_explain::tour::reading_time;
 use highwater_protocol::{Micros, Time};
-use highwater_words::is_ideograph;
 
 /// How long the clock takes from one step to the next, while it follows a record.
 const GLIDE: Micros = Micros::from_millis(700);
@@ -22,12 +22,6 @@ pub(super) struct Stepping {
     age: Micros,
     /// Whether following has found no further step.
     is_over: bool,
-}
-
-/// A second to notice a text, and then about 200 English words a minute.
-fn reading_time(text: &str) -> Micros {
-    let millis: u64 = text.chars().map(|letter| if is_ideograph(letter) { 180 } else { 50 }).sum();
-    Micros::from_millis(if text.is_empty() { 0 } else { 1_000 + millis })
 }
 
 impl State {

@@ -15,6 +15,7 @@ mod listing;
 mod parsing;
 mod point;
 mod reader;
+mod telling;
 #[cfg(not(target_arch = "wasm32"))]
 mod wording;
 

@@ -79,6 +79,9 @@ impl State {
     /// The rate at which to pass a wait on the way there, and until when. A reader who has chosen
     /// to look closely keeps that speed.
     pub(super) fn hurry(&self) -> Option<(u64, Time)> {
+        if let Some(leg) = self.leg_of_tour() {
+            return Some(leg);
+        }
         let is_usual = (SPEED_ONE..SPEEDS.len()).contains(&self.speed) && self.zoomed().is_none();
         let way = self.promised().filter(|_| is_usual)?;
         self.flowing()?.flow.hurry(self.time, way).filter(|(rate, _)| *rate > self.rate())

@@ -56,7 +56,8 @@ export function catchFiles(take, isForEditor, isQuestion) {
     const [files, text] = [[...(data?.files ?? [])], data?.getData("text/plain") ?? ""];
     const isTaken = isForReaders(text, target);
     // Some programs copy a picture of the text along with it.
-    const brought = isTaken && event.type === "paste" ? [] : files.filter(({ type }) => !type.startsWith("image/"));
+    const isAlone = files.length === 1 && (event.type === "drop" || text === "");
+    const brought = isTaken && event.type === "paste" ? [] : files.filter(({ type }) => isAlone || !type.startsWith("image/"));
     if (!isTaken && brought.length === 0) return;
     event.preventDefault();
     event.stopPropagation();
@@ -75,6 +76,7 @@ export function catchFiles(take, isForEditor, isQuestion) {
      * @param {File} file
      */
     async takeIfForeign(file) {
+      if (file.type.startsWith("image/")) return false;
       const isTaken = /\.(?:log|gz)$/.test(file.name) || (!file.name.endsWith(".hw") && isForeign(await file.slice(0, LENGTH_MAX).text()));
       if (isTaken) take([file]);
       return isTaken;

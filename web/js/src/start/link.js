@@ -1,4 +1,4 @@
-// Shows the script of a link while the page's programs load. Only the engine reads links for good
+// Shows the title of a link, and its note or its script, while the page's programs load. Only the engine reads links for good
 // (crates/scenario/src/link.rs): it repairs them, and says what is wrong. A link that fails here shows nothing.
 
 /**
@@ -25,6 +25,8 @@ async function unpack(payload, dictionary) {
 const CHECKSUM = 3;
 /** Characters; no screen shows more. */
 const SHOWN_MAX = 10_000;
+/** As in crates/scenario. */
+const [TITLE_MAX, NOTE_MAX] = [60, 200];
 
 /**
  * The first sentence of the comment above the cluster, or the heading of a lesson.
@@ -32,7 +34,19 @@ const SHOWN_MAX = 10_000;
  */
 function heading(text) {
   const [, comment = ""] = /^(?:(?:highwater|kafka|seed) .*\n|\s*\n)*((?:#.*\n)+)/.exec(text) ?? [];
-  return comment.replaceAll(/^#+ */gm, "").replaceAll("\n", " ").split(/\.\s|。|(?<=[?？])/)[0].trim();
+  const [first] = comment.replaceAll(/^#+ */gm, "").trim().split(/\n\s*\n/);
+  const isTitle = !first.includes("\n") && first.length <= TITLE_MAX;
+  return isTitle ? first.replace(/\.+$/, "") : first.replaceAll("\n", " ").split(/\.\s|。|(?<=[?？])/)[0].trim();
+}
+
+/**
+ * The note at the link's instant. Both times are written alike if Highwater made the link.
+ * @param {string} text
+ */
+function note(text) {
+  const [, time] = /&t=([^&]+)/.exec(location.hash) ?? [];
+  const notes = [...text.matchAll(/^\s*at\s+(\S+)\s+note\s+"([^"\n]*)"/gm)];
+  return notes.find(([, own]) => own === time)?.[2].replaceAll(/\p{C}/gu, "").slice(0, NOTE_MAX);
 }
 
 /**
@@ -46,9 +60,13 @@ export async function showLink(dictionary, parsed) {
   const [text] = await Promise.all([read().catch(() => ""), parsed]);
   const place = document.querySelector("#placeholder .linked");
   if (!text || !place) return;
-  const [title, script] = place.children;
+  const [title, stop, script] = /** @type {HTMLElement[]} */ ([...place.children]);
   const own = heading(text.slice(0, SHOWN_MAX));
   if (own) title.textContent = document.title = own;
+  const words = note(text);
+  stop.children[1].textContent = words ?? "";
+  stop.hidden = !words;
+  script.hidden = Boolean(words) || /&charts=[^&]*shared/.test(location.hash);
   script.textContent = text.slice(0, SHOWN_MAX);
   place.removeAttribute("hidden");
 }

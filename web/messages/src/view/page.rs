@@ -41,6 +41,8 @@ pub struct Page {
     pub tab: Tab,
     /// Whether a narrow screen shows the script in place of the run.
     pub editing: bool,
+    /// Whether the script is shown as its sender tells it: under its title, and without the editor.
+    pub is_told: bool,
     pub overlay: Option<Overlay>,
     pub note: Option<Note>,
     /// Whether the settings are open.

@@ -1,0 +1,136 @@
+//! The pictures that leave the page: the card, its GIF, the slide and the animation.
+
+use super::{State, Work, single};
+use crate::engine::{self, PictureTheme, join};
+use crate::i18n::Lang;
+use crate::msg::{Overlay, Saved, Share, Theme};
+use crate::presenter::Memo;
+use crate::text::snippet;
+use crate::view::{Query, View};
+use highwater_chart::{Card, CardTexts, Severity, Sheet, Viewpoint, animation, slide_with};
+use highwater_explain::{synopsis, tour};
+use highwater_scenario::link::picture::svg_with;
+
+impl State {
+    /// Whether the page shows what the script says, with its reason. Otherwise the picture is made
+    /// later, or the reader is told why there is none.
+    pub(super) fn is_ready_to_draw(&mut self, form: Share) -> bool {
+        let is_needed =
+            |it: &Work| matches!(it, Work::Compile | Work::Run | Work::Examine | Work::FindCauses);
+        if self.done.is_some() && self.due.iter().any(is_needed) {
+            self.soon(Work::Draw(form));
+            return false;
+        }
+        let is_ready = self.done.is_some() && self.script.runs() && self.job.is_none();
+        if !is_ready || self.lessons.is_guessing() {
+            self.say(self.texts().nothing_to_draw.to_owned(), false);
+            return false;
+        }
+        true
+    }
+
+    pub(super) fn sentence(&self) -> String {
+        let done = self.done.as_ref();
+        done.map_or_else(String::new, |done| done.assessment.first_line(self.lang))
+    }
+
+    /// The verdict as the page has it, with the remarks that limit its truth.
+    fn verdict_lines(&self) -> Vec<String> {
+        let Some(View::Verdict(verdict)) = self.answer(&Query::Verdict, &mut Memo::default())
+        else {
+            return Vec::new();
+        };
+        let reason = self.done.as_ref().and_then(|done| done.answer(self.lang));
+        let reason = reason.filter(|_| !self.is_learning()).map(|story| story.reason.clone());
+        let compared = self.before.contrasted.as_ref().map(|it| it.contrast.in_one_line(self.lang));
+        let remarks = verdict.remarks.into_iter().filter(|_| verdict.needs_remarks);
+        [self.sentence()].into_iter().chain(reason).chain(compared).chain(remarks).collect()
+    }
+
+    /// Calls `draw` with the card of what is shown.
+    fn with_card<T>(&self, theme: Option<Theme>, draw: impl FnOnce(&Card) -> T) -> Option<T> {
+        let (done, language) = (self.done.as_ref()?, self.lang);
+        let is_on_disk = self.address.starts_with(single::FILE);
+        let texts = CardTexts {
+            title: self.title_for_others(),
+            verdict: self.verdict_lines(),
+            severity: Severity::of(done.assessment.tone()),
+            setup: synopsis::setup(&done.plan, &done.run, self.partition, language),
+            address: if is_on_disk { String::new() } else { self.address.clone() },
+            notes: tour::of_notes(done.notes(), language),
+        };
+        let theme = match theme {
+            None => PictureTheme::Auto,
+            Some(Theme::Light) => PictureTheme::Light,
+            Some(Theme::Dark) => PictureTheme::Dark,
+        };
+        let window = self.zoomed().map(|_| self.window());
+        let viewpoint = Viewpoint { shown: self.pictured(), window, theme, language };
+        Some(done.with_extras(self.before.contrasted.as_deref(), language, |extras| {
+            draw(&Card::new((&done.run, &done.account), texts, viewpoint, extras))
+        }))
+    }
+
+    /// The picture of a form as an SVG document, which carries its script.
+    pub fn picture(&self, form: Share, theme: Option<Theme>) -> Option<String> {
+        let svg = match form {
+            Share::Slide | Share::SlidePng | Share::Animation => self.sheet(form, theme)?,
+            _ => self.with_card(theme, |card| card.still(self.time))?,
+        };
+        Some(svg_with(&svg, &self.fragment_for_others(false)))
+    }
+
+    /// The frames of the GIF, each with its milliseconds.
+    pub fn film(&self, theme: Theme) -> Option<Vec<(String, u32)>> {
+        let done = self.done.as_ref()?;
+        let steps = if self.is_learning() { Vec::new() } else { done.steps(self.lang) };
+        let frames = self.with_card(Some(theme), |card| card.film(self.time, &steps))?;
+        Some(frames.into_iter().map(|it| (it.svg, (it.stays.0 / 1_000) as u32)).collect())
+    }
+
+    /// The slide or the animation.
+    fn sheet(&self, form: Share, theme: Option<Theme>) -> Option<String> {
+        let (done, lang) = (self.done.as_ref()?, self.lang);
+        let mut cover = done.cover(&self.text, &self.title_for_others(), self.partition, lang);
+        let window = self.zoomed().map(|_| self.window());
+        let is_dark = theme == Some(Theme::Dark);
+        let sheet = Sheet { width: Sheet::WIDTH, is_dark, language: lang };
+        if form == Share::Animation {
+            let flowing = done.flowing(self.pictured(), false, lang)?;
+            return Some(animation((&flowing.flow, &done.run), window, &cover, sheet));
+        }
+        let beside = self.before.contrasted.as_deref();
+        beside.into_iter().for_each(|it| cover.compare(it.contrast.in_one_line(lang)));
+        Some(done.with_extras(beside, lang, |extras| {
+            slide_with((&done.run, &done.account), self.pictured(), window, &cover, sheet, extras)
+        }))
+    }
+
+    pub fn picture_name(&self, form: Share) -> String {
+        let title = engine::name(&self.text, self.preset, Lang::En);
+        let ending = match form {
+            Share::Slide => "-slide.svg",
+            Share::SlidePng => "-slide.png",
+            Share::Animation => "-animation.svg",
+            Share::Png | Share::Picture => ".png",
+            Share::Gif => ".gif",
+            _ => ".svg",
+        };
+        snippet::file_name(&title) + ending
+    }
+
+    pub(super) fn saved(&mut self, form: Share, saved: Saved) {
+        self.overlay.take_if(|open| form == Share::Gif && matches!(open, Overlay::Gif(_)));
+        let x = self.texts();
+        let said = match (form, saved) {
+            // The note on the text that was copied names the picture too.
+            (Share::Markdown, _) => return,
+            (_, Saved::Blocked(picture)) => return self.overlay = Some(Overlay::Picture(picture)),
+            (_, Saved::Failed) => x.picture_failed.to_owned(),
+            (Share::Picture, Saved::File) => x.picture_copied.to_owned(),
+            (_, Saved::File) => x.picture_saved(&self.picture_name(form)),
+        };
+        let is_masked = self.has_secret() && !matches!(form, Share::Picture | Share::Gif);
+        self.say(if is_masked { join(&said, x.page_masked) } else { said }, false);
+    }
+}

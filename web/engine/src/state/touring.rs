@@ -1,0 +1,102 @@
+//! A run that is told: the receiver's screen, and playing from stop to stop.
+
+use super::State;
+use super::keeping::Origin;
+use crate::engine;
+use crate::msg::{Desk, FlowShown, TourMove};
+use highwater_explain::tour::{self, Stop};
+use highwater_protocol::Time;
+use highwater_scenario::link::{EDITOR, SHARED, View};
+use highwater_scenario::{notes, title};
+
+#[derive(Default)]
+pub struct Touring {
+    /// Whether the script came to be watched, and not to be changed.
+    pub is_told: bool,
+    /// Whether the reader has begun to go from stop to stop.
+    is_begun: bool,
+    /// The rate at which playing goes to a stop, and that stop.
+    leg: Option<(u64, Time)>,
+}
+
+impl State {
+    /// Whether the page is the receiver's screen. A frame keeps its controls.
+    pub fn is_receiving(&self) -> bool {
+        self.tour.is_told && !self.embed
+    }
+
+    /// A link has brought the script. It is told if the link says so, or if its author has written
+    /// notes or a title for others.
+    pub(super) fn tell_if_shared(&mut self, view: &View, text: &str) {
+        let asks_for = |name: &str| view.charts.iter().any(|own| own == name);
+        let is_for_others =
+            || notes::removed(text) != text || !self.embed && title::own(text).is_some();
+        self.tour.is_told = !engine::is_lesson(text)
+            && !asks_for(EDITOR)
+            && (asks_for(SHARED) || self.keeping.origin == Origin::Link && is_for_others());
+    }
+
+    /// The receiver's screen has no place for the script, its settings or the reference.
+    pub(super) fn leave_tour_for_script(&mut self) {
+        let needs_script =
+            self.editing || self.settings.is_some() || self.reference || self.desk != Desk::Script;
+        if self.is_receiving() && (needs_script || self.is_stale() || self.text == self.changed) {
+            self.tour = Touring::default();
+        }
+    }
+
+    /// The author's notes. A run that is told without any stops at the steps of its story.
+    pub fn stops(&self) -> Vec<Stop> {
+        match self.done.as_ref().filter(|_| !self.lessons.is_guessing()) {
+            Some(done) if done.notes().is_empty() && self.tour.is_told => done.steps(self.lang),
+            Some(done) => tour::of_notes(done.notes(), self.lang),
+            None => Vec::new(),
+        }
+    }
+
+    /// Whether playing goes on from the instant shown, and not from the start.
+    pub fn is_on_tour(&self) -> bool {
+        self.tour.is_begun && self.time < self.horizon()
+    }
+
+    pub(super) fn move_on_tour(&mut self, step: TourMove) {
+        match step {
+            TourMove::Go => self.go_on_tour(),
+            TourMove::Back => {
+                let earlier = self.stops().iter().map(|it| it.time).rfind(|it| *it < self.time);
+                if let Some(time) = earlier {
+                    self.pause();
+                    self.seek(time);
+                    self.tour.is_begun = true;
+                }
+            }
+            TourMove::Leave => {
+                self.tour = Touring::default();
+                self.remember_soon();
+            }
+        }
+    }
+
+    pub(super) fn go_on_tour(&mut self) {
+        if self.playing.is_some() || self.done.is_none() {
+            return self.pause();
+        }
+        let (stops, begins) = (self.stops(), !self.is_on_tour());
+        self.seek(if begins { Time::ZERO } else { self.time });
+        let mut times = stops.iter().map(|stop| stop.time);
+        let goal = times.find(|time| begins || *time > self.time).unwrap_or(self.horizon());
+        self.tour.is_begun = true;
+        if self.flow == FlowShown::Still || goal == self.time {
+            return self.seek(goal);
+        }
+        self.tour.leg = Some((tour::rate(goal.since(self.time), stops.len()), goal));
+        self.playing = Some(None);
+        self.watching.until = Some(goal);
+        self.ask_for_frame();
+    }
+
+    /// The rate of playing and its goal, on the way to a stop.
+    pub(super) fn leg_of_tour(&self) -> Option<(u64, Time)> {
+        self.tour.leg.filter(|(_, goal)| self.watching.until == Some(*goal))
+    }
+}
