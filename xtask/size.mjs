@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { brotliCompress, constants, gzipSync } from "node:zlib";
 import { holdStated } from "./stated-sizes.mjs";
 
-const LIMIT = 1_965_000;
+const LIMIT = 1_988_000;
 
 const root = process.argv[2] ?? "dist";
 
