@@ -68,7 +68,8 @@ test("the slide and the animation are those of the tool, in fixed colours", asyn
     const [name, svg] = await save(page, view);
     assert.ok(name.endsWith(`-${view}.svg`), name);
     const { stdout } = await highwater(["render", "-", "-o", "-", "--view", view, "--theme", colorScheme], SCRIPT);
-    assert.equal(svg.toString(), stdout);
+    // The link in the page's picture has the instant too.
+    assert.equal(svg.toString().replace(/&amp;t=[^<]*(?=<\/metadata>)/, ""), stdout);
   }
   const [, png] = await save(page, "slide-png");
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [1920, 1080]);

@@ -190,7 +190,7 @@ test("pictures have a heading, charts, and a background of their own", async ({ 
       return { width: image.width, colours: colours.size, corners };
     }, png.toString("base64"));
     assert.deepEqual(seen.corners, [ground, ground], theme);
-    assert.ok(seen.width === 1600 && seen.colours > 50, JSON.stringify(seen));
+    assert.ok(seen.width === 2048 && seen.colours > 50, JSON.stringify(seen));
   }
 });
 

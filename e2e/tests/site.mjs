@@ -20,7 +20,7 @@ test("a link shows its title and script while the engine loads", async ({ contex
     const release = await hold(page);
     await page.goto(link, { waitUntil: "commit" });
     await page.locator(`${by("linked")} pre`, { hasText: "两次暂停" }).waitFor();
-    assert.equal(await page.innerText(`${by("linked")} h2`), "Two pauses & a <crash>");
+    assert.equal(await page.innerText(`${by("linked")} h2`), "Two pauses & a <crash>. 两次暂停");
     assert.match(await page.innerText(`${by("linked")} pre`), /^producer web acks=1 rate=100\/s$/m);
     assert.ok(await page.isVisible("#placeholder progress"));
     release();
