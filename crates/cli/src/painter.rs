@@ -64,8 +64,8 @@ impl Painter {
 
     /// The picture in this width; without one, in twice its own.
     pub fn pixels(&self, svg: &str, width: Option<u32>) -> Result<Pixmap, Failure> {
-        let mut resolvers = Resolvers::default();
-        resolvers.font = &self.fonts[usize::from(self.has_han && svg.contains(" lang=\"zh"))];
+        let font = &self.fonts[usize::from(self.has_han && svg.contains(" lang=\"zh"))];
+        let resolvers = Resolvers { font, ..Resolvers::default() };
         let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(failed)?;
         let size = tree.size();
         let scale = width.map_or(2.0, |width| width as f32 / size.width());
