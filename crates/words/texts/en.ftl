@@ -22,6 +22,7 @@ page-share-title = Title
 page-share-note = Note at { $time }
 page-share-note-help = What should they look at?
 page-share-both = Both show what you see now.
+page-share-cut = The end was cut off: the limit is { $limit } characters.
 page-copy-picture = Copy picture
 page-picture-copied = Picture copied. Paste it into a chat or a slide.
 page-save-gif = Save GIF
@@ -182,9 +183,9 @@ page-save-svg-help = sharp at any size
 page-save-png = Save picture as PNG
 page-save-png-help = for chats and documents
 page-save-slide = Save slide as SVG
-page-save-slide-help = 16:9, with the verdict
+page-save-slide-help = 16:9, at its own instant
 page-save-slide-png = Save slide as PNG
-page-save-slide-png-help = 1920 × 1080 pixels
+page-save-slide-png-help = 16:9, at its own instant
 page-save-animation = Save animation as SVG
 page-save-animation-help = moving records that play in a README
 page-save-page = Save as a web page
@@ -560,6 +561,7 @@ page-menu-of-client = A fault of a client
 page-menu-of-zone = A fault of a zone
 page-menu-admin = An admin command
 page-menu-roll = A rolling restart
+page-menu-note = A note for readers…
 page-menu-more-time = More time
 page-menu-more-time-hint = keep going
 page-menu-of-topic = For topic
@@ -1176,7 +1178,7 @@ page-next-record = Next record in this log
 page-broker-menu = Faults and settings of { $broker }
 page-other-formats = Other formats
 page-pictures-carry = A saved PNG or SVG carries your script, with passwords masked.
-page-note-written = The script has your note at { $time }.
+page-note-written = The script has your note at { $time }. Each instant can have one.
 page-note-removed = The note at { $time } is removed.
 page-simulator = a Kafka simulator
 page-change-it = Change it
@@ -1674,7 +1676,7 @@ why-at = at { $time }
 # $from, $to
 why-from-to = from { $from } to { $to }
 # $time, $replicas, $missing
-why-had-by = At { $time } only { $replicas } had a copy; { $missing } had none.
+why-had-by = At { $time } only { $replicas } had a complete copy; { $missing } didn't.
 # $time, $replicas
 why-had-by-all = At { $time } all replicas had a copy: { $replicas }.
 # $leader, $time, $end, $epoch
@@ -5420,6 +5422,7 @@ problem-min-isr-beyond-replicas = { $min } is more than the number of replicas (
 problem-min-isr-refuses-writes = { $min } is more than the number of replicas ({ $replicas }): before 3.7, Kafka refuses every write with acks=all
 problem-after-end = this is after the end of the run
 problem-after-note = a note ends with its closing quote
+problem-empty-note = this note is empty
 # $length, $limit
 problem-long-note = this note has { $length } characters, and the limit is { $limit }
 problem-second-note = line { $line } already has a note at this time
@@ -6390,6 +6393,7 @@ progress-frames = Drawing frames
 progress-share = { $stage }: { $percent }%
 # $number, $count, $time
 tour-note = Note { $number } of { $count }, at { $time }
+tour-older = { $label }, written before the script was changed
 # $number, $count, $time
 tour-step = Step { $number } of { $count }, at { $time }
 tour-at = at { $time }
@@ -7625,8 +7629,13 @@ reason-only-had = Only { $brokers } had { $what }, and { $leader } became leader
 reason-only-had-at-crash = Only { $broker } had { $what } when it crashed: { $rule }.
 # $brokers, $what, $leader, $rule
 reason-only-had-at-handover = Only { $brokers } had { $what } when the preferred leader, { $leader }, took over: { $rule }.
+# $leader, $what, $rule
+reason-led-without = { $leader } became leader without { $what }: { $rule }.
+# $leader, $what, $brokers, $rule
+reason-led-without-copies = { $leader } became leader without { $what }, although { $brokers } had copied some: { $rule }.
 # $broker, $what, $acks, $leader
 reason-passed-over = { $broker } had { $what } ({ $acks }), but Kafka elected { $leader }, which comes first in the assignment.
+reason-some-of-them = some of them
 # $minimum, $isr, $leader, $what
 reason-small-isr = With min.insync.replicas={ $minimum }, an ISR of { $isr } was enough for acks=all, and { $leader } became leader without { $what }.
 reason-overtaken = { $producers } retried a batch without idempotence, and a later batch overtook it.

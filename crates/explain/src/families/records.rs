@@ -250,6 +250,12 @@ fn weak_acks(writer: &StoryWriter, cause: &RootCause) -> Words {
         return Some(vec![writer.closed(rule.clone())]);
     };
     let only = &names.nodes(holders);
+    // The holders are those of the last record. Others can have copied the earlier ones.
+    let copies = evidence.stages.iter().filter(|stage| stage.kind == StageKind::Copied);
+    let mut copiers = order::distinct(copies.map(|stage| stage.node));
+    copiers.retain(|node| !holders.contains(node));
+    let is_shared = !copiers.is_empty();
+    copiers.retain(|node| *node != leader);
     let leader = &names.node(leader);
     let has = |kind: fn(NodeId) -> FaultKind| {
         evidence.fault(|fault| holders.iter().all(|node| fault == kind(*node))).is_some()
@@ -261,8 +267,14 @@ fn weak_acks(writer: &StoryWriter, cause: &RootCause) -> Words {
         .reasons
         .iter()
         .any(|reason| matches!(reason.because, Because::Preferred { .. }));
-    Some(vec![match evidence.passed_over.filter(|node| holders.contains(node)) {
-        Some(node) => t.passed_over(&names.node(node), them, &acks, leader),
+    let had_any = |node: &NodeId| holders.contains(node) || copiers.contains(node);
+    Some(vec![match evidence.passed_over.filter(had_any) {
+        Some(node) => {
+            let what = if holders.contains(&node) { them } else { t.some_of_them };
+            t.passed_over(&names.node(node), what, &acks, leader)
+        }
+        None if is_shared && copiers.is_empty() => t.led_without(leader, them, rule),
+        None if is_shared => t.led_without_copies(leader, them, &names.nodes(&copiers), rule),
         None if is_preferred => t.only_had_at_handover(only, them, leader, rule),
         None if has(FaultKind::Crashed) => t.only_had_at_crash(only, them, rule),
         None => t.only_had(only, them, leader, rule),

@@ -6,6 +6,7 @@ use highwater_explain::causes::Kind;
 use highwater_explain::counterfactual::{AdviceWriter, Advisor, Change, Measure, Work};
 use highwater_explain::diagnosis::{RootCause, Rule, WaitCause};
 use highwater_explain::message::story::{Step, sentences_of};
+use highwater_explain::why::StageKind;
 use highwater_protocol::{Acks, Micros, NodeId, Time};
 use highwater_scenario::{Lang, presets};
 use highwater_sim::waits::WaitKind;
@@ -160,6 +161,11 @@ fn holds(case: &Case, cause: &RootCause) -> bool {
     }
 }
 
+/// 1 for `Only broker 1 had them`.
+fn only_holder(reason: &str) -> Option<NodeId> {
+    reason.strip_prefix("Only broker ")?.split_once(" had them")?.0.parse().ok().map(NodeId)
+}
+
 fn statements(case: &Case, claims: &mut Claims) {
     let verdict = case.verdict();
     let (story, writer) = (verdict.story(), verdict.writer());
@@ -171,11 +177,16 @@ fn statements(case: &Case, claims: &mut Claims) {
         let first = writer.diagnosis().causes(cause.kind).first() == Some(cause);
         let reason = cause.kind.filter(|_| first).and_then(|kind| writer.reason_for(kind));
         if let Some(WaitCause { phase, .. }) = &cause.wait
-            && reason.is_some_and(|text| text.contains("has only one replica"))
+            && reason.as_ref().is_some_and(|text| text.contains("has only one replica"))
         {
             let own = case.run.history().partition(phase.partition()).unwrap();
             let (.., change) = own.changes_until(phase.phase.seen).last().unwrap();
             claims.check("one replica", change.registration.replicas.len() == 1, &story.reason);
+        }
+        if let Some(holder) = reason.as_deref().and_then(only_holder) {
+            let mut stages = cause.evidence.stages.iter();
+            let is_alone = stages.all(|it| it.kind != StageKind::Copied || it.node == holder);
+            claims.check("one holder", is_alone, &reason);
         }
     }
     for (own, ledger) in case.plan.schedule.producers.iter().zip(&verdict.ledger().producers) {

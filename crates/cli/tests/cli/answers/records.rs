@@ -184,3 +184,22 @@ fn a_fetch_that_would_get_stuck_is_no_all_clear() {
     super::verdict(&script("0.9")).says(&["replica.fetch.max.bytes", "get stuck"]);
     super::verdict(&script("0.10.1")).lacks("get stuck");
 }
+
+#[test]
+fn a_leader_did_not_have_the_records_alone_if_a_follower_had_copied_some() {
+    let script = |cut| {
+        format!(
+            "topic t replicas=[1,2,3]
+            link broker 1 <-> brokers 2..3 latency=500ms
+            producer web acks=1 rate=2/s
+            at 4s cut broker 1 <-> {cut}
+            at 10s crash broker 1
+            run 30s"
+        )
+    };
+    let copied = "Broker 3 had some of them (acks=1), but Kafka elected broker 2";
+    super::in_full(&script("broker 2")).says(&[copied]).lacks("Only broker 1").lacks("had none");
+    let down = script("broker 2") + "\nat 9s crash broker 3 for 13s";
+    super::verdict(&down).says(&["became leader without them, although broker 3 had copied some"]);
+    super::verdict(&script("brokers 2..3")).says(&["Only broker 1 had them when it crashed"]);
+}
