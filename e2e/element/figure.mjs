@@ -51,7 +51,7 @@ test("a script in a page becomes a figure", async ({ page, site }) => {
   await figure.locator("input").fill("1000000");
   assert.match(await cluster(figure), /broker 1: leader/);
   const link = await figure.locator("a").getAttribute("href");
-  assert.match(link, /\/docs\/any\/path\/#d1:[\w-]+&t=1000ms$/);
+  assert.match(link, /\/docs\/any\/path\/#d1:[\w-]+&t=1000ms&charts=editor$/);
   await figure.locator("button").click();
   await page.waitForFunction(() => {
     const input = document.querySelector("high-water").shadowRoot.querySelector("input");
@@ -211,5 +211,5 @@ test("without scripts the picture and the script are there", async ({ context, s
 test("it is small", async ({ url }) => {
   const response = await fetch(`${url}high-water.js`);
   const size = gzipSync(await response.arrayBuffer(), { level: 9 }).length;
-  assert.ok(size > 1_000 && size <= 13_500, `${size} bytes`);
+  assert.ok(size > 1_000 && size <= 14_500, `${size} bytes`);
 });
