@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { highwater } from "../cli.mjs";
 import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { hold, link, open, script } from "../page.mjs";
+import { link, open, script } from "../page.mjs";
 
 const SCRIPT = `topic orders replicas=[1,2,3]
 producer web acks=1 rate=20/s
@@ -104,15 +104,22 @@ test("a PNG of the page opens in the tool, and one of the tool in the page", ({ 
   }));
 
 test("a GIF shows its progress, can be cancelled, and plays", async ({ page, url }) => {
-  const release = await hold(page, "**/images_bg.wasm*");
   let downloads = 0;
   page.on("download", () => downloads++);
   await open(page, `${url}${link(SCRIPT)}&t=12s`);
+  // The click comes when the browser has drawn some progress.
+  await page.evaluate(([bar, cancel]) => {
+    const look = () => {
+      if (!document.querySelector(bar)?.value) return requestAnimationFrame(look);
+      globalThis.cancelledAt = document.querySelector(bar).value;
+      document.querySelector(cancel).click();
+    };
+    look();
+  }, [`${by("gif")} progress`, ui.cancelGif]);
   await use(page, ui.shareAs("gif")).click();
-  await page.waitForSelector(`${by("gif")} progress`);
-  await use(page, ui.cancelGif).click();
+  await page.waitForFunction(() => globalThis.cancelledAt);
+  assert.ok((await page.evaluate(() => globalThis.cancelledAt)) < 20);
   await page.waitForSelector(by("gif"), { state: "detached" });
-  release();
   await checkGif(page, await save(page, "gif"));
   await said(page, ".gif");
   assert.equal(downloads, 1);

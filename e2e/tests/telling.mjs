@@ -31,8 +31,11 @@ test("a sender writes a title and notes, and changes one at its mark", async ({ 
   await stop(page, LAST);
   await page.locator(ui.noteMark).first().click();
   await stop(page, "First try");
-  await use(page, ui.shareMenu).click();
+  await page.click(by("stop"));
   assert.equal(await page.inputValue(ui.shareNote), "First try");
+  await use(page, ui.shareNote).fill("长".repeat(250));
+  await page.getByRole("alert").getByText("the limit is 200 characters").waitFor();
+  assert.equal(await page.inputValue(ui.shareNote), "长".repeat(200));
   await use(page, ui.shareNote).fill('Say "paused"');
   await use(page, ui.share).click();
   await page.locator(by("note"), { hasText: "Link copied" }).waitFor();

@@ -1,6 +1,7 @@
 //! Internal, and no part of the released interface: the picture that travels. It has a title, the
 //! verdict with its reason, the cluster beside its charts, a note, and its origin.
 
+mod clusters;
 mod film;
 mod texts;
 
@@ -12,13 +13,12 @@ use crate::charts::Extras;
 use crate::charts::overlay::Overlay;
 use crate::observed::time_of_day;
 use crate::options::Options;
-use crate::picture::layout::Layout;
 use crate::picture::sketch::{Pen, path};
-use crate::picture::{ClusterPicture, Motion};
 use crate::pyramid::Cache;
 use crate::shapes::Chart;
 use crate::svg::clock::clock;
 use crate::svg::{self, Escaped, Num, Theme};
+use clusters::Cluster;
 use highwater_explain::tour::{self, Stop};
 use highwater_protocol::{PartitionId, Time};
 use highwater_sim::Run;
@@ -29,9 +29,6 @@ const WIDTH: f64 = 1024.0;
 const MARGIN: f64 = 20.0;
 const ROOM: f64 = WIDTH - 2.0 * MARGIN;
 const GAP: f64 = 20.0;
-/// The cluster's width. The charts get the rest.
-const CLUSTER: f64 = 560.0;
-const CLUSTER_HEIGHT_MAX: u32 = 560;
 /// The least height of the charts: of one run's, and of two.
 const CHARTS: [f64; 2] = [280.0, 380.0];
 
@@ -50,8 +47,8 @@ pub struct Card<'a> {
     run: &'a Run,
     texts: CardTexts,
     viewpoint: Viewpoint,
-    /// `None` if the run has no partition.
-    cluster: Option<(ClusterPicture, Layout)>,
+    /// The earlier run's stands above this run's. A run without a partition has none.
+    clusters: Vec<Cluster<'a>>,
     charts: (Chart, Overlay),
     wall: Option<&'a dyn Fn(Time) -> Time>,
 }
@@ -66,23 +63,16 @@ impl<'a> Card<'a> {
         extras: Extras<'a>,
     ) -> Card<'a> {
         let Viewpoint { shown: (partition, is_whole), window, language, .. } = viewpoint;
-        let flow = ClusterPicture::showing(run, &run.ledger(), viewpoint.shown, language);
-        let cluster = flow.map(|flow| {
-            let height = flow.natural_height(run, CLUSTER as u32).min(CLUSTER_HEIGHT_MAX);
-            let layout = flow.sheet_layout(run, (CLUSTER, height.into()), false);
-            (flow, layout)
-        });
+        let clusters = Cluster::all(run, extras.ghost, viewpoint);
         let least = CHARTS[usize::from(extras.ghost.is_some())];
-        let (width, height) = match &cluster {
-            Some((_, layout)) => (ROOM - CLUSTER - GAP, layout.height.max(least)),
-            None => (ROOM, least),
-        };
+        let height = clusters.iter().map(Cluster::height).sum::<f64>().max(least);
+        let width = if clusters.is_empty() { ROOM } else { ROOM - clusters::WIDTH - GAP };
         let (width, height_wanted) = (width as u32, Some(height as u32));
         let options =
             Options { width, height_wanted, partition, window, language, ..Options::default() };
         let extras = Extras { has_clock: true, fits: true, is_whole, ..extras };
         let charts = Chart::with_overlay((run, account), &options, &mut Cache::default(), extras);
-        Card { run, texts, viewpoint, cluster, charts, wall: extras.wall }
+        Card { run, texts, viewpoint, clusters, charts, wall: extras.wall }
     }
 
     fn window(&self) -> (Time, Time) {
@@ -92,7 +82,7 @@ impl<'a> Card<'a> {
     /// The instant that shows most, or the note that is nearest to it.
     pub fn telling(&self) -> Time {
         let (from, to) = self.window();
-        let best = self.cluster.as_ref().map_or(to, |(flow, _)| flow.telling((from, to)));
+        let best = self.clusters.last().map_or(to, |own| own.flow.telling((from, to)));
         let notes = self.texts.notes.iter().map(|note| note.time);
         tour::nearest(notes.filter(|time| (from..=to).contains(time)), best)
     }
@@ -106,21 +96,19 @@ impl<'a> Card<'a> {
     /// `room` is the height that is kept for the words of a stop.
     fn draw(&self, time: Time, stop: Option<&Stop>, room: f64) -> String {
         let (heading, top) = self.texts.heading();
-        let (cluster, below_cluster) = match &self.cluster {
-            Some((flow, layout)) => {
-                let drawing = flow.draw(self.run, layout, (time, &Motion::Paused), true);
-                (drawing.sketch.markup(), layout.height)
-            }
-            None => (String::new(), 0.0),
-        };
+        let (mut clusters, mut below) = (String::new(), top);
+        for cluster in &self.clusters {
+            clusters += &placed((MARGIN, below), &cluster.draw(time));
+            below += cluster.height();
+        }
         let charts = &self.charts.0;
-        let bottom = top + below_cluster.max(charts.height) + 4.0;
+        let bottom = below.max(top + charts.height) + 4.0;
         let height = (bottom + room + 36.0).ceil();
         let body = [
             format!("<title>{}</title>\n", Escaped(&self.texts.title)),
             format!("<desc>{}</desc>\n", Escaped(&self.texts.verdict.join(" "))),
             heading,
-            placed((MARGIN, top), &cluster),
+            clusters,
             placed((WIDTH - MARGIN - charts.width, top), &self.charts_at(time)),
             texts::told(stop, bottom).0,
             self.texts.footer(time, height - 16.0, self.viewpoint.language),

@@ -6,7 +6,7 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, FaceInfo, Style};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
 
-/// Fonts without serifs that systems have. Pictures are laid out for the widths of the first four.
+/// Fonts without serifs that systems have. Pictures expect Arial, and the last two are wider.
 const LATIN: [&str; 7] =
     ["Arial", "Liberation Sans", "Arimo", "Helvetica", "Roboto", "Noto Sans", "DejaVu Sans"];
 /// Likewise with Chinese characters.
@@ -20,11 +20,16 @@ const HAN: [&str; 5] = [
 /// These have signs that the others can lack, such as arrows.
 const SIGNS: [&str; 3] = ["DejaVu Sans", "Segoe UI Symbol", "Apple Symbols"];
 
+/// Makes up for a wide font.
+const NARROWER: &str = "text{letter-spacing:-0.02em}.f-b,[font-weight]{letter-spacing:-0.05em}";
+
 pub struct Painter {
     /// For English pictures, and for Chinese ones.
     fonts: [FontdbResolver; 2],
     has_latin: bool,
     has_han: bool,
+    /// Whether the Latin font is wider than the one that pictures are laid out for.
+    is_wide: bool,
 }
 
 impl Painter {
@@ -41,6 +46,7 @@ impl Painter {
             fonts: fonts.map(resolver),
             has_latin: !latin.is_empty(),
             has_han: !han.is_empty(),
+            is_wide: first_of(all, &LATIN[..5]).is_empty(),
         }
     }
 
@@ -62,11 +68,20 @@ impl Painter {
         Err(Failure::new("no font for the picture's text is installed", help))
     }
 
+    /// Says so if texts will be longer than their places.
+    pub fn warn_if_wide(&self) {
+        if self.is_wide {
+            crate::import::warn("texts may overlap: install Liberation Sans or Arial");
+        }
+    }
+
     /// The picture in this width; without one, in twice its own.
     pub fn pixels(&self, svg: &str, width: Option<u32>) -> Result<Pixmap, Failure> {
         let font = &self.fonts[usize::from(self.has_han && svg.contains(" lang=\"zh"))];
         let resolvers = Resolvers { font, ..Resolvers::default() };
-        let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(failed)?;
+        let style_sheet = self.is_wide.then(|| NARROWER.to_owned());
+        let options = Options { style_sheet, ..Options::default() };
+        let tree = Tree::from_str(svg, &options, &resolvers).map_err(failed)?;
         let size = tree.size();
         let scale = width.map_or(2.0, |width| width as f32 / size.width());
         // A last row that is only partly covered would be transparent.
@@ -106,6 +121,11 @@ fn first_of(all: &Database, families: &[&str]) -> Vec<FaceInfo> {
         all.faces().filter(|face| face.families.iter().any(|own| own.0 == *name)).cloned().collect()
     };
     let mut found = families.iter().map(faces).find(|faces| !faces.is_empty()).unwrap_or_default();
+    // Of a wide font, the condensed form is nearest to Arial.
+    let is_condensed = |face: &FaceInfo| face.post_script_name.starts_with("DejaVuSansCondensed");
+    if found.iter().any(is_condensed) {
+        found.retain(is_condensed);
+    }
     found.sort_by_key(|face| (face.style != Style::Normal, face.weight.0.abs_diff(400)));
     found
 }

@@ -176,6 +176,8 @@ problems! {
     #[doc(hidden)]
     AfterNote: "E0204", t.after_note;
     #[doc(hidden)]
+    EmptyNote: "E0202", t.empty_note;
+    #[doc(hidden)]
     LongNote { length: usize, limit: usize }: "E0212", t.long_note(length, limit);
     // Names
     UnknownName { thing: Thing, name: String, suggestion: Option<String> }:

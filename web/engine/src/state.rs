@@ -417,6 +417,12 @@ impl State {
                 if overlay == Some(Overlay::Presets) {
                     self.load_lessons();
                 }
+                // "Add" can be about another instant than the one shown.
+                if let (Some(Overlay::Share), Some(Overlay::AddFault(Some(time)))) =
+                    (&overlay, &self.overlay)
+                {
+                    self.seek(*time);
+                }
                 if let Some(
                     Overlay::Node(_) | Overlay::AddFault(_) | Overlay::Fault(_) | Overlay::Share,
                 ) = overlay

@@ -4,9 +4,9 @@ use super::dropdown::{Item, Row};
 use crate::browser::{dom, picture};
 use crate::i18n::Texts;
 use crate::msg::{Field, Msg, Overlay, Share};
-use crate::store::{Ui, use_popup, use_ui, use_view};
+use crate::store::{use_popup, use_ui, use_view};
 use crate::view::{NOTE_MAX, Query, Sharing, TITLE_MAX, View};
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The rarer forms.
@@ -40,7 +40,6 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
     let (shown, beside) = (node.clone(), opener.clone());
     use_effect_with((), move |()| {
         shown.cast::<HtmlElement>().inspect(|popup| dom::float(popup, &beside));
-        // A field would bring up a phone's keyboard.
         dom::focus(".share .primary");
     });
     let copy_picture = ui.maybe(|_: MouseEvent| {
@@ -55,7 +54,7 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
         <div class="popup share" role="dialog" aria-label={x.share} tabindex="-1" ref={node}
             data-opener={opener}>
             <h2>{ x.share }</h2>
-            if let View::Sharing(sharing) = &*view { { fields(&ui, sharing, title, x) } }
+            if let View::Sharing(sharing) = &*view { { fields(sharing, title, x) } }
             <div class="both">
                 <button class="primary" onclick={ui.say(Msg::Share(Share::Link))} data-act="link"
                     data-testid="share">{ x.copy_link }</button>
@@ -71,11 +70,11 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
     }
 }
 
-fn fields(ui: &Ui, sharing: &Sharing, title: &str, x: &'static Texts) -> Html {
+fn fields(sharing: &Sharing, title: &str, x: &'static Texts) -> Html {
     let field = |field, label: &str, start: &str, placeholder: &str| {
         let (label, start, placeholder) =
             (label.to_owned(), start.to_owned(), placeholder.to_owned());
-        html! { <TextField {field} {label} {start} {placeholder} on={ui.on.clone()} /> }
+        html! { <TextField {field} {label} {start} {placeholder} /> }
     };
     html! {
         <>
@@ -94,34 +93,48 @@ struct TextFieldProps {
     /// Its text until the sender changes that.
     start: String,
     placeholder: String,
-    on: Callback<Msg>,
 }
 
+/// It grows with its text, which is one line all the same.
 #[component]
 fn TextField(props: &TextFieldProps) -> Html {
-    let (field, node) = (props.field, use_node_ref());
-    let own = node.clone();
-    use_effect_with(props.start.clone(), move |start| {
-        own.cast::<HtmlInputElement>().inspect(|input| input.set_value(start));
-    });
-    let oninput = props.on.reform(move |event: InputEvent| Msg::Write(field, dom::value(&event)));
-    let on = props.on.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        // While Chinese is being composed, Enter chooses characters.
-        if event.key() == "Enter" && !event.is_composing() {
-            event.prevent_default();
-            on.emit(Msg::Open(None));
-        }
-    };
+    let ((ui, x), node, is_cut) = (use_ui(), use_node_ref(), use_state_eq(|| false));
+    let field = props.field;
     let (id, most) = match field {
         Field::Title => ("share-title", TITLE_MAX),
         Field::Note => ("share-note", NOTE_MAX),
     };
+    let own = node.clone();
+    use_effect_with(props.start.clone(), move |start| {
+        own.cast::<HtmlTextAreaElement>().inspect(|area| area.set_value(start));
+        // On a phone, the keyboard would cover the buttons.
+        if field == Field::Note && dom::matches_media("(pointer: fine)") {
+            dom::focus_on(own.cast());
+        }
+    });
+    let set_cut = is_cut.setter();
+    let oninput = ui.on.reform(move |event: InputEvent| {
+        let typed = dom::value(&event);
+        let kept: String = typed.chars().take(most).collect();
+        set_cut.set(kept != typed);
+        if kept != typed && !event.is_composing() {
+            event.target_unchecked_into::<HtmlTextAreaElement>().set_value(&kept);
+        }
+        Msg::Write(field, kept)
+    });
+    let onkeydown = ui.maybe(|event: KeyboardEvent| {
+        // While Chinese is being composed, Enter chooses characters.
+        let is_done = event.key() == "Enter" && !event.is_composing();
+        is_done.then(|| event.prevent_default()).map(|()| Msg::Open(None))
+    });
     html! {
         <label>
             <span>{ &props.label }</span>
-            <input ref={node} maxlength={most.to_string()} placeholder={props.placeholder.clone()}
-                autocomplete="off" enterkeyhint="done" {oninput} {onkeydown} data-testid={id} />
+            <textarea ref={node} rows="1" placeholder={props.placeholder.clone()}
+                enterkeyhint="done" {oninput} {onkeydown} data-testid={id} />
+            if *is_cut {
+                <span class="warning" role="alert">{ x.share_cut(&most.to_string()) }</span>
+            }
         </label>
     }
 }

@@ -2,7 +2,7 @@
 
 use super::icon::icon;
 use crate::browser::dom;
-use crate::msg::{Msg, TourMove};
+use crate::msg::{Msg, Overlay, TourMove};
 use crate::store::{use_ui, use_view};
 use crate::text::Num;
 use crate::view::{Icon, Query, TourStop, View};
@@ -43,9 +43,13 @@ pub fn TourPanel(props: &TourProps) -> Html {
         dom::focus("#cluster");
         Some(Msg::Tour(TourMove::Leave))
     });
+    // The sender changes a note where it was written.
+    let can_edit = tour.has_notes && tour.shown.is_some() && !props.is_receiving && !ui.embed;
+    let edit = can_edit.then(|| ui.say(Msg::Open(Some(Overlay::Share))));
     html! {
         <div class="tour" data-testid="tour">
-            <div class={classes!("stops", tour.has_notes.then_some("authors"))}>
+            <div class={classes!("stops", tour.has_notes.then_some("authors"))} onclick={edit}
+                data-editable={can_edit.then_some("")}>
                 { for tour.stops.iter().enumerate().map(stop) }
                 if tour.shown.is_none() { <p class="hint">{ &tour.hint }</p> }
                 <p class="visually-hidden" role="status">{ said }</p>

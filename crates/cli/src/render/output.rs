@@ -67,6 +67,7 @@ impl Still<'_> {
             _ => {
                 let painter = Painter::new();
                 painter.check(svg)?;
+                painter.warn_if_wide();
                 let png = png_with(&painter.png(svg, pixels)?, fragment);
                 let is_ours =
                     |old: &[u8]| old.windows(PNG_KEYWORD.len()).any(|it| it == PNG_KEYWORD);
@@ -79,6 +80,7 @@ impl Still<'_> {
 pub fn save_gif(frames: &[FilmFrame], width: u32, file: &Path, lang: Lang) -> Result<(), Failure> {
     let painter = Painter::new();
     frames.iter().try_for_each(|frame| painter.check(&frame.svg))?;
+    painter.warn_if_wide();
     let draw = |frame: &FilmFrame| painter.pixels(&frame.svg, Some(width));
     let side = |pixels: u32| u16::try_from(pixels).map_err(failed);
     let mut gif = Gif::new(side(width)?, side(draw(&frames[0])?.height())?).map_err(failed)?;

@@ -163,6 +163,7 @@ fn help_with_action(problem: &Problem, texts: &Texts) -> Option<String> {
         TooManyRounds { every, .. } => t.fewer_rounds(every),
         SlowNeedsGroup { .. } => t.group_id.to_owned(),
         NoTimeToMultiply { .. } => t.such_as("process.time=500ms"),
+        EmptyNote => t.such_as(usual_words(Wanted::Note)?),
         AfterNote => t.inner_quotes.to_owned(),
         LongNote { .. } => t.shorter_note.to_owned(),
         SecondNote { .. } => t.join_notes.to_owned(),

@@ -62,7 +62,7 @@ fn note(cursor: &mut Cursor, time: Spanned<Duration>) -> Parse<Statement> {
         return cursor.fail(cursor.rest_span(), Problem::AfterNote);
     }
     if notes::plain(&text.value).is_empty() {
-        return cursor.fail(text.span, Problem::Missing { wanted: Wanted::Note });
+        return cursor.fail(text.span, Problem::EmptyNote);
     }
     let length = text.value.chars().count();
     if length > NOTE_MAX {

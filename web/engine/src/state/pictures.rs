@@ -8,7 +8,8 @@ use crate::presenter::Memo;
 use crate::text::snippet;
 use crate::view::{Query, View};
 use highwater_chart::{Card, CardTexts, Severity, Sheet, Viewpoint, animation, slide_with};
-use highwater_explain::{synopsis, tour};
+use highwater_explain::synopsis;
+use highwater_protocol::Time;
 use highwater_scenario::link::picture::svg_with;
 
 impl State {
@@ -47,8 +48,18 @@ impl State {
         [self.sentence()].into_iter().chain(reason).chain(compared).chain(remarks).collect()
     }
 
-    /// Calls `draw` with the card of what is shown.
-    fn with_card<T>(&self, theme: Option<Theme>, draw: impl FnOnce(&Card) -> T) -> Option<T> {
+    /// The stretch of time that the reader has zoomed to.
+    fn zoom_window(&self) -> Option<(Time, Time)> {
+        self.zoomed().map(|_| self.window())
+    }
+
+    /// Calls `draw` with the card of what is shown, with the charts of this window.
+    fn with_card<T>(
+        &self,
+        theme: Option<Theme>,
+        window: Option<(Time, Time)>,
+        draw: impl FnOnce(&Card) -> T,
+    ) -> Option<T> {
         let (done, language) = (self.done.as_ref()?, self.lang);
         let is_on_disk = self.address.starts_with(single::FILE);
         let texts = CardTexts {
@@ -57,14 +68,13 @@ impl State {
             severity: Severity::of(done.assessment.tone()),
             setup: synopsis::setup(&done.plan, &done.run, self.partition, language),
             address: if is_on_disk { String::new() } else { self.address.clone() },
-            notes: tour::of_notes(done.notes(), language),
+            notes: self.notes_of(done),
         };
         let theme = match theme {
             None => PictureTheme::Auto,
             Some(Theme::Light) => PictureTheme::Light,
             Some(Theme::Dark) => PictureTheme::Dark,
         };
-        let window = self.zoomed().map(|_| self.window());
         let viewpoint = Viewpoint { shown: self.pictured(), window, theme, language };
         Some(done.with_extras(self.before.contrasted.as_deref(), language, |extras| {
             draw(&Card::new((&done.run, &done.account), texts, viewpoint, extras))
@@ -75,7 +85,7 @@ impl State {
     pub fn picture(&self, form: Share, theme: Option<Theme>) -> Option<String> {
         let svg = match form {
             Share::Slide | Share::SlidePng | Share::Animation => self.sheet(form, theme)?,
-            _ => self.with_card(theme, |card| card.still(self.time))?,
+            _ => self.with_card(theme, self.zoom_window(), |card| card.still(self.time))?,
         };
         Some(svg_with(&svg, &self.fragment_for_others(false)))
     }
@@ -84,7 +94,12 @@ impl State {
     pub fn film(&self, theme: Theme) -> Option<Vec<(String, u32)>> {
         let done = self.done.as_ref()?;
         let steps = if self.is_learning() { Vec::new() } else { done.steps(self.lang) };
-        let frames = self.with_card(Some(theme), |card| card.film(self.time, &steps))?;
+        // A zoom must not leave a note out.
+        let has_all = |(from, to): &(Time, Time)| {
+            done.notes().iter().all(|it| (from..=to).contains(&&it.time))
+        };
+        let window = self.zoom_window().filter(has_all);
+        let frames = self.with_card(Some(theme), window, |card| card.film(self.time, &steps))?;
         Some(frames.into_iter().map(|it| (it.svg, (it.stays.0 / 1_000) as u32)).collect())
     }
 
@@ -92,7 +107,7 @@ impl State {
     fn sheet(&self, form: Share, theme: Option<Theme>) -> Option<String> {
         let (done, lang) = (self.done.as_ref()?, self.lang);
         let mut cover = done.cover(&self.text, &self.title_for_others(), self.partition, lang);
-        let window = self.zoomed().map(|_| self.window());
+        let window = self.zoom_window();
         let is_dark = theme == Some(Theme::Dark);
         let sheet = Sheet { width: Sheet::WIDTH, is_dark, language: lang };
         if form == Share::Animation {

@@ -2,7 +2,7 @@
 
 use super::State;
 use super::keeping::Origin;
-use crate::engine;
+use crate::engine::{self, Done};
 use crate::msg::{Desk, FlowShown, TourMove};
 use highwater_explain::tour::{self, Stop};
 use highwater_protocol::Time;
@@ -49,9 +49,20 @@ impl State {
     pub fn stops(&self) -> Vec<Stop> {
         match self.done.as_ref().filter(|_| !self.lessons.is_guessing()) {
             Some(done) if done.notes().is_empty() && self.tour.is_told => done.steps(self.lang),
-            Some(done) => tour::of_notes(done.notes(), self.lang),
+            Some(done) => self.notes_of(done),
             None => Vec::new(),
         }
+    }
+
+    /// The stops at the notes. One that the earlier run of a comparison has too may no longer be
+    /// true, so its label says that.
+    pub(super) fn notes_of(&self, done: &Done) -> Vec<Stop> {
+        let earlier = self.before.contrasted.as_ref().map_or(&[][..], |it| it.earlier.notes());
+        let mut stops = tour::of_notes(done.notes(), self.lang);
+        for (stop, _) in stops.iter_mut().zip(done.notes()).filter(|own| earlier.contains(own.1)) {
+            stop.label = highwater_words::tour(self.lang).older(&stop.label);
+        }
+        stops
     }
 
     /// Whether playing goes on from the instant shown, and not from the start.

@@ -45,6 +45,9 @@ const addressOf = (blob) =>
     reader.readAsDataURL(blob);
   });
 
+/** Lets the browser draw the progress and take a click. A hidden tab draws nothing, and needn't wait. */
+const nextPaint = () => document.hidden || new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
 /** @param {() => Promise<Images>} images */
 export function pictures(images) {
   /** @type {{ fill(png: Blob): void, written: Promise<boolean> } | undefined} */
@@ -70,6 +73,7 @@ export function pictures(images) {
         if (!progress(Math.round((100 * index) / frames.length))) return gif.free();
         const { data } = (await draw(svg, width)).getImageData(0, 0, width, height);
         gif.add(new Uint8Array(data.buffer), millis);
+        await nextPaint();
       }
       const address = URL.createObjectURL(new Blob([gif.finish()], { type: "image/gif" }));
       setTimeout(() => URL.revokeObjectURL(address), KEPT_MS);

@@ -3,7 +3,7 @@
 use super::rows::{act, build, button, disabled, heading, row, rule, submenu};
 use super::{Menus, Rows};
 use crate::engine;
-use crate::msg::{Build, Control, Msg, Owner};
+use crate::msg::{Build, Control, Msg, Overlay, Owner};
 use crate::text::figures::short_instant;
 use crate::view::{MenuRow, RowKind};
 use highwater_protocol::Time;
@@ -28,6 +28,7 @@ impl Menus<'_> {
         }
         rows.extend([
             act("Roll", x.menu_roll, "", engine::roll(self.schedule)),
+            button("AddNote", x.menu_note, "", Msg::Open(Some(Overlay::Share))),
             heading(x.menu_at_end),
             button("KeepGoing", x.menu_more_time, x.menu_more_time_hint, Msg::KeepGoing),
             row("", "", "", RowKind::Column),

@@ -1,6 +1,6 @@
 //! A sender writes a title and notes, and a receiver is told the run.
 
-use crate::msg::{Effect, Field, FlowShown, Msg, Overlay, Own, Share, TourMove};
+use crate::msg::{Effect, Field, FlowShown, Msg, Overlay, Own, Share, Theme, TourMove};
 use crate::presenter::Memo;
 use crate::state::State;
 use crate::view::{Query, Tour, View};
@@ -176,4 +176,37 @@ fn a_link_has_an_examples_preview_only_if_that_has_its_result() {
     assert!(!has_page(&script("zombie-leader").replace("acks=1", "acks=all")));
     assert!(!has_page(&edit::set_release(script("last-replica-standing"), "4.1")));
     assert!(!has_page(script("crash-the-leader")));
+}
+
+#[test]
+fn a_zoom_leaves_no_note_out_of_the_gif() {
+    let has = |view: &str, words: &str| {
+        let frames = opened(&[LOSS, NOTES].concat(), view).film(Theme::Light).unwrap();
+        frames.iter().any(|(svg, _)| svg.contains(words))
+    };
+    assert!(has("&t=15s&w=10s-16s", ">Paused<"));
+    assert!(!has("&t=15s&w=4s-16s", "at 30.0 s<"));
+}
+
+#[test]
+fn after_a_fix_the_card_has_both_clusters_and_the_notes_say_that_they_are_older() {
+    let script = [LOSS, NOTES].concat();
+    let mut state = opened(&script, "&t=15s&charts=editor");
+    let doubts = |state: &State| tour(state).stops[1].label.ends_with("the script was changed");
+    assert!(!doubts(&state));
+    send(&mut state, [Msg::Pin(true), Msg::Text(script.replace("acks=1", "acks=all"))]);
+    assert!(doubts(&state));
+    let svg = state.picture(Share::Svg, None).unwrap();
+    assert_eq!([">Before: acks=1<", ">Broker 1<"].map(|text| svg.matches(text).count()), [2, 2]);
+}
+
+#[test]
+fn a_note_from_the_menu_add_is_at_the_instant_of_that_menu() {
+    let mut state = opened(LOSS, "&t=15s");
+    let add = Msg::Open(Some(Overlay::AddFault(Some(Time(2_000_000)))));
+    send(
+        &mut state,
+        [vec![add], writing(&[(Field::Note, "Calm")]), vec![Msg::Open(None)]].concat(),
+    );
+    assert!(state.text.contains("at 2s note \"Calm\""), "{}", state.text);
 }

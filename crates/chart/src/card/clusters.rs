@@ -1,0 +1,64 @@
+//! The cluster on a card. In a comparison there are two, each under its heading.
+
+use super::{Viewpoint, placed};
+use crate::charts::Ghost;
+use crate::cover::fitted;
+use crate::look::LARGE;
+use crate::names::Names;
+use crate::picture::layout::Layout;
+use crate::picture::sketch::Pen;
+use crate::picture::{ClusterPicture, Motion};
+use highwater_protocol::{PartitionId, Time};
+use highwater_sim::Run;
+
+pub(super) const WIDTH: f64 = 560.0;
+/// Of one cluster, and of each of two.
+const HEIGHT_MAX: [u32; 2] = [560, 280];
+const HEADING: f64 = 24.0;
+
+pub(super) struct Cluster<'a> {
+    run: &'a Run,
+    pub flow: ClusterPicture,
+    layout: Layout,
+    heading: Option<&'a str>,
+}
+
+impl<'a> Cluster<'a> {
+    pub fn all(run: &'a Run, ghost: Option<Ghost<'a>>, viewpoint: Viewpoint) -> Vec<Cluster<'a>> {
+        let Viewpoint { shown: (partition, is_whole), language, .. } = viewpoint;
+        let of = |run: &'a Run, partition: PartitionId, heading: Option<&'a str>| {
+            let flow =
+                ClusterPicture::showing(run, &run.ledger(), (partition, is_whole), language)?;
+            let most = HEIGHT_MAX[usize::from(heading.is_some())];
+            let height = flow.natural_height(run, WIDTH as u32).min(most);
+            let layout = flow.sheet_layout(run, (WIDTH, height.into()), false);
+            Some(Cluster { run, flow, layout, heading })
+        };
+        let Some(ghost) = ghost else { return Vec::from_iter(of(run, partition, None)) };
+        let t = highwater_words::diff(language);
+        let headings = [(ghost.headings[0], t.before), (ghost.headings[1], t.after)];
+        let [before, after] = headings.map(|(own, plain)| if own.is_empty() { plain } else { own });
+        let (name, names) =
+            (Names::of(run, language).partition(partition), Names::of(ghost.run, language));
+        let mut earlier = ghost.run.history().partitions.iter().map(|own| own.partition);
+        let earlier = earlier.find(|own| names.partition(*own) == name);
+        let earlier = earlier.and_then(|own| of(ghost.run, own, Some(before)));
+        earlier.into_iter().chain(of(run, partition, Some(after))).collect()
+    }
+
+    pub fn height(&self) -> f64 {
+        self.layout.height + self.heading.map_or(0.0, |_| HEADING)
+    }
+
+    pub fn draw(&self, time: Time) -> String {
+        let when = (time.min(self.run.now()), &Motion::Paused);
+        let picture = self.flow.draw(self.run, &self.layout, when, true).sketch.markup();
+        match self.heading {
+            Some(heading) => {
+                fitted(Pen::new("f-ink").bold(LARGE), (0.0, 15.0), WIDTH, heading)
+                    + &placed((0.0, HEADING), &picture)
+            }
+            None => picture,
+        }
+    }
+}
