@@ -62,6 +62,7 @@ export const ui = {
   tourBack: by("tour-back"),
   changeIt: by("change-it"),
   noteMark: by("note-mark"),
+  noteText: ".stops[data-editable]",
 
   // The verdict
   crashLeader: by("crash-leader"),

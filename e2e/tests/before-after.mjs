@@ -70,7 +70,7 @@ for (const [screen, width, height, means, press] of WAYS) {
     for (const [part, hasText] of [["charts", "2 lost"], ["charts", "After: acks=all"], ["flow", "Before: acks=1"], ["flow", "After: acks=all"]]) {
       await other.locator(`${by(part)} text`, { hasText }).first().waitFor();
     }
-    await other.locator(by("reason"), { hasText: "acks=1" }).waitFor();
+    await other.locator(by("verdict"), { hasText: "acks=all" }).waitFor();
     await use(other, ui.changeIt).click();
     assert.deepEqual(await rows(other), await rows(page));
     await use(other, ui.unpin).click();

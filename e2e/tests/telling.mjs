@@ -31,7 +31,7 @@ test("a sender writes a title and notes, and changes one at its mark", async ({ 
   await stop(page, LAST);
   await page.locator(ui.noteMark).first().click();
   await stop(page, "First try");
-  await page.click(by("stop"));
+  await use(page, ui.noteText).click();
   assert.equal(await page.inputValue(ui.shareNote), "First try");
   await use(page, ui.shareNote).fill("长".repeat(250));
   await page.getByRole("alert").getByText("the limit is 200 characters").waitFor();

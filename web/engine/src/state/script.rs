@@ -41,6 +41,8 @@ impl State {
 
     fn take(&mut self, text: String) {
         self.text = AttrValue::from(text);
+        // A receiver who changes the script gets the editor. A frame has none.
+        self.tour.is_told &= self.embed;
         self.follow_up(None, None);
         if self.keeping.origin == Origin::Lesson {
             self.keep_draft(Some(self.text.clone()));
@@ -307,7 +309,6 @@ impl State {
         }
         (self.overlay, self.is_partition_alone) = (None, false);
         (self.settings, self.tour) = (None, Touring::default());
-        self.changed = AttrValue::default();
         self.forget_draft();
         self.stop_watching();
         self.playing = None;

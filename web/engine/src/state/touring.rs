@@ -40,7 +40,7 @@ impl State {
     pub(super) fn leave_tour_for_script(&mut self) {
         let needs_script =
             self.editing || self.settings.is_some() || self.reference || self.desk != Desk::Script;
-        if self.is_receiving() && (needs_script || self.is_stale() || self.text == self.changed) {
+        if self.is_receiving() && (needs_script || self.is_stale()) {
             self.tour = Touring::default();
         }
     }

@@ -161,7 +161,8 @@ fn only_a_script_that_was_written_for_others_opens_without_the_editor() {
         assert_eq!(opened(text, view).is_receiving(), is_told, "{text}{view}");
     }
     assert_eq!(opened(&noted, "").time, Time(15_000_000));
-    for leave in [Msg::EditScript, Msg::ShowSettings(true), Msg::Preset("keys".to_owned())] {
+    let (crash, example) = (Msg::Act("crash broker 2".into()), Msg::Preset("keys".into()));
+    for leave in [Msg::EditScript, Msg::ShowSettings(true), crash, example] {
         let mut state = opened(&noted, "");
         send(&mut state, [leave]);
         assert!(!state.is_receiving());
