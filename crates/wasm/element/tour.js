@@ -23,6 +23,7 @@ export const TOUR_STYLE = `
 #tour button{min-height:32px;padding:0 12px;border:1px solid #8886}
 #tour #go{min-width:140px}
 #tour [aria-disabled]{opacity:.5;cursor:default}
+@container (width<480px){#stops{flex-basis:100%}#tour #go{flex:1}}
 #marks i{position:absolute;top:0;left:0;width:7px;height:7px;margin:-6px -4px;rotate:45deg;background:var(--c-panel);border:1px solid;pointer-events:none}`;
 
 export class Tour {
