@@ -52,13 +52,13 @@ test("a script in a page becomes a figure", async ({ page, site }) => {
   assert.match(await cluster(figure), /broker 1: leader/);
   const link = await figure.locator("a").getAttribute("href");
   assert.match(link, /\/docs\/any\/path\/#d1:[\w-]+&t=1000ms&charts=editor$/);
-  await figure.locator("button").click();
+  await figure.locator("#controls button").click();
   await page.waitForFunction(() => {
     const input = document.querySelector("high-water").shadowRoot.querySelector("input");
     return input.valueAsNumber > 1_500_000;
   });
-  await figure.locator("button").click();
-  assert.equal(await figure.locator("button").getAttribute("aria-label"), "Play");
+  await figure.locator("#controls button").click();
+  assert.equal(await figure.locator("#controls button").getAttribute("aria-label"), "Play");
 });
 
 test("whatever it shows, each broker's role has its word and its colour", async ({ page, site }) => {
