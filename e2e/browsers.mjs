@@ -103,7 +103,7 @@ const tests = {
     assert.match(await text(".verdict.bad"), /2 acknowledged records were lost/);
     await text(ui.cure);
     await click(ui.explainWorst);
-    assert.match(await text(by("why-reason")), /With acks=1 it acknowledged them/);
+    assert.match(await text(by("why-reason")), /acks=1 doesn't wait for followers/);
     await click(ui.cure);
     assert.match(await text(".verdict.fair"), /With acks=all, no acknowledged record was lost/);
     assert.match(await text(ui.editor), /acks=all/);
