@@ -49,16 +49,14 @@ pub fn of_story(story: &Story, lang: Lang) -> Vec<Stop> {
     stops
 }
 
-/// A step that takes time is told when its words have come true, shortly before the next begins.
+/// A step that takes time is shown at its end, when its words have come true. If another step
+/// begins then, it is shown a moment earlier.
 fn instant(step: &Step, story: &Story) -> Time {
-    if step.is_wait {
-        return step.instant();
-    }
     let (from, to) = step.when;
-    let later = story.steps.iter().map(|other| other.when.0).filter(|start| *start > from);
-    match later.min().filter(|next| *next <= to) {
-        Some(next) => Time(next.0.saturating_sub(1_000)).max(from),
-        None => to,
+    match story.steps.iter().any(|other| other.when.0 == to) {
+        _ if step.is_wait => step.instant(),
+        true => Time(to.0.saturating_sub(1_000)).max(from),
+        false => to,
     }
 }
 

@@ -146,6 +146,16 @@ fn without_notes_a_receiver_goes_through_the_steps_when_their_words_are_true() {
 }
 
 #[test]
+fn a_step_is_shown_at_its_end_also_if_another_begins_meanwhile() {
+    let script = "topic pay replicas=[2,3,1]\nproducer app acks=1 rate=10/s\n\
+                  at 3s pause broker 3 for 6s\nat 6s pause broker 1 for 3s\n\
+                  at 8s crash broker 2\nrun 30s\n";
+    let first = &tour(&opened(script, "&t=1s&charts=shared")).stops[0];
+    assert!(first.text.contains("accepted 49 records"), "{}", first.text);
+    assert!((7_900_000..8_000_000).contains(&first.time.0), "{}", first.time);
+}
+
+#[test]
 fn only_a_script_that_was_written_for_others_opens_without_the_editor() {
     let example = presets::find("zombie-leader").unwrap().script();
     let (noted, titled) = ([LOSS, NOTES].concat(), format!("# Mine\n{LOSS}"));
