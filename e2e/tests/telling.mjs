@@ -79,6 +79,14 @@ for (const [width, height] of [[390, 844], [1366, 768]]) {
   });
 }
 
+test("on a phone that lies on its side, the note is on the first screen", async ({ page, url }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await open(page, `${url}${link(TOLD)}&t=15s&charts=shared`);
+  await stop(page, LAST);
+  const [note, button] = [await page.locator(by("stop")).boundingBox(), await page.locator(ui.tourGo).boundingBox()];
+  assert.ok(note.y + note.height <= button.y);
+});
+
 test("a frame has the title, and goes through the notes or the story's steps", async ({ page, url, newPage }) => {
   await page.setViewportSize({ width: 720, height: 720 });
   await open(page, `${url}?embed${link(TOLD)}&t=15s&charts=animation`);
