@@ -57,7 +57,7 @@ export const ui = {
   cancelGif: by("cancel-gif"),
   openPlayground: by("open-playground"),
 
-  // A run that is told
+  // A narrated run
   tourGo: by("tour-go"),
   tourBack: by("tour-back"),
   changeIt: by("change-it"),

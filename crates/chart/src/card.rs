@@ -54,8 +54,6 @@ pub struct Card<'a> {
 }
 
 impl<'a> Card<'a> {
-    pub const WIDTH: u32 = WIDTH as u32;
-
     pub fn new(
         (run, account): (&'a Run, &Account),
         texts: CardTexts,

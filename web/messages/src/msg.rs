@@ -249,7 +249,7 @@ pub enum Field {
     Note,
 }
 
-/// What the reader of a run that is told can do.
+/// What the reader of a narrated run can do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum TourMove {
     /// Play from the start, play on to the next stop, or pause.

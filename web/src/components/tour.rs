@@ -1,4 +1,4 @@
-//! A run that is told: its title, the words at each stop, their buttons, and the notes' marks.
+//! A narrated run: its title, the words at each stop, their buttons, and the notes' marks.
 
 use super::icon::icon;
 use crate::browser::dom;

@@ -1,4 +1,4 @@
-//! The words below a run that is told, and its buttons.
+//! The words below a narrated run, and its buttons.
 
 use crate::state::State;
 use crate::view::{Tour, TourStop, View};

@@ -1,4 +1,4 @@
-//! A run that is told: the receiver's screen, and playing from stop to stop.
+//! A narrated run: the receiver's screen, and playing from stop to stop.
 
 use super::State;
 use super::keeping::Origin;
@@ -45,7 +45,7 @@ impl State {
         }
     }
 
-    /// The author's notes. A run that is told without any stops at the steps of its story.
+    /// The author's notes. A narrated run without any stops at the steps of its story.
     pub fn stops(&self) -> Vec<Stop> {
         match self.done.as_ref().filter(|_| !self.lessons.is_guessing()) {
             Some(done) if done.notes().is_empty() && self.tour.is_told => done.steps(self.lang),
