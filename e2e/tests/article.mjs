@@ -16,6 +16,11 @@ async function figure(page, id) {
   return found;
 }
 
+const frames = (page) =>
+  page.evaluate(async () => {
+    for (let count = 0; count < 10; count++) await new Promise(requestAnimationFrame);
+  });
+
 const shows = (within, text) => within.locator("#stage text", { hasText: text }).first().waitFor();
 
 test("the first screen leads to the article, whose controls do what its text says", async ({ page, url, context }) => {
@@ -58,6 +63,8 @@ test("a changed setting shows at the same instant, and the chart moves the clock
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto(`${url}learn.html`);
   const solved = await figure(page, "the-puzzle-solved");
+  await solved.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  await find.pause(solved).waitFor();
   const time = async () => Number(await find.clockOf(solved).inputValue()) / 1e6;
   await shows(solved, "2 lost");
   await find.choice(solved, "all").click();
@@ -91,7 +98,8 @@ for (const [name, width] of [[PAGES[0], 1366], [PAGES[1], 360]]) {
     }
     await page.goto(url + name, { waitUntil: "commit" });
     await page.locator("table").waitFor();
-    const figures = page.locator("high-water");
+    // The sandbox has nothing below it.
+    const figures = page.locator("high-water:not([sandbox])");
     const heights = () => figures.evaluateAll((all) => all.map(({ offsetHeight }) => offsetHeight));
     const before = await heights();
     held[0]();
@@ -113,7 +121,7 @@ for (const [name, width] of [[PAGES[0], 1366], [PAGES[1], 360]]) {
   });
 }
 
-test("a term has the colour of its object", async ({ page, url }) => {
+test("each coloured term has the colour of something in its figure", async ({ page, url }) => {
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
     await page.goto(`${url}learn.html`);
@@ -123,6 +131,55 @@ test("a term has the colour of its object", async ({ page, url }) => {
       assert.equal(...(await Promise.all(both.map((all) => all.first().evaluate((text) => getComputedStyle(text).color)))));
     }
   }
+  const terms = await page.locator("main b.accent").allTextContents();
+  assert.deepEqual([...new Set(terms)], ["leader", "leads"], "one colour stands for one thing");
+});
+
+test("a figure plays once when it comes into view, and rests at its point", async ({ page, url }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto(`${url}learn.html`);
+  const leader = page.locator('h2[id="the-leader"] ~ high-water').first();
+  await leader.evaluate((element) => {
+    globalThis.times = [];
+    element.addEventListener("time", ({ detail }) => globalThis.times.push(detail.time_us));
+    element.scrollIntoView({ block: "center" });
+  });
+  await page.waitForFunction(() => globalThis.times.includes(5_600_000));
+  await find.play(leader).waitFor();
+  const times = await page.evaluate(() => globalThis.times.splice(0));
+  assert.ok(times[0] >= 4_500_000 && times[0] < 5_600_000 && times.at(-1) === 5_600_000, `${times}`);
+
+  await page.evaluate(() => scrollTo(0, 0));
+  await frames(page);
+  await leader.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  await frames(page);
+  assert.deepEqual(await page.evaluate(() => globalThis.times), []);
+});
+
+test("with reduced motion, a figure shows its point at once", async ({ page, url }) => {
+  await page.goto(`${url}learn.html`);
+  const election = await figure(page, "an-election");
+  await election.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  await frames(page);
+  assert.deepEqual([await find.clockOf(election).inputValue(), await find.play(election).count()], ["15000000", 1]);
+});
+
+test("a length of time can be dragged, and the contents lead to each section", async ({ page, url }) => {
+  await page.goto(`${url}learn.html`);
+  const headings = await page.locator("main h2").allTextContents();
+  assert.deepEqual(await page.locator(".contents a").allTextContents(), headings);
+  await find.link(page.locator(".contents"), "Heartbeats").click();
+  const heartbeats = await figure(page, "heartbeats");
+  await shows(heartbeats, "no session");
+  const { x, y, width, height } = await find.lengthOf(heartbeats).boundingBox();
+  await page.mouse.move(x + width - 4, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width * 0.35, y + height / 2, { steps: 8 });
+  await heartbeats.locator("#stage text", { hasText: "no session" }).waitFor({ state: "detached" });
+  await page.mouse.up();
+  assert.equal(await find.lengthOf(heartbeats).getAttribute("aria-valuetext"), "4 s");
+  await page.keyboard.press("ArrowLeft");
+  await heartbeats.locator("#length b", { hasText: "3.5 s" }).waitFor();
 });
 
 test("one button acts on runs that stand side by side", async ({ page, site }) => {
@@ -139,7 +196,7 @@ test("a figure of the article pauses while it is out of sight", async ({ page, u
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto(`${url}learn.html`);
   const election = await figure(page, "an-election");
-  await find.play(election).click();
+  await election.evaluate((element) => element.scrollIntoView({ block: "center" }));
   await shows(election, "session ends in");
   const ticks = await election.evaluate(async (element) => {
     const frames = async (count) => {
@@ -161,7 +218,7 @@ test("the article has its pictures without the engine, and in print", async ({ p
   for (const name of PAGES) {
     await plain.goto(url + name);
     const drawn = await plain.$$eval("high-water img", (all) => all.filter((image) => image.naturalWidth > 0 && image.checkVisibility()).length);
-    assert.equal(drawn, 17, name);
+    assert.equal(drawn, 18, name);
     assert.doesNotMatch(await plain.innerText("main"), /\*\*|latency=/, name);
   }
   await plain.context().close();

@@ -123,7 +123,7 @@ const GROUPS = {
   service: ["cluster", "language", "ci"],
   authors: ["pictures", "embedding", "documentation-tools", "writing-lessons"],
   reference: [
-    "settings", "errors/index", "glossary", "protocol/index", "thresholds", "setup-files", "log-rules", "scenarios", "running-cluster", "javascript", "several-machines",
+    "settings", "errors/index", "glossary", "protocol/index", "script-details", "thresholds", "playground-details", "element", "drill-rules", "setup-files", "log-rules", "scenarios", "running-cluster", "javascript", "several-machines",
     "json", "why-json", "before-after-json", "drill-json", "incident-json", "test-json", "cluster-json",
   ],
   judge: ["fidelity", "evidence", "recorded-clusters", "kafka-bugs-reports", "changelog"],

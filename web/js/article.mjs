@@ -6,11 +6,11 @@ import { join } from "node:path";
 import { LANGUAGES } from "./languages.mjs";
 
 const FOLDER = "docs/learn";
-/** @type {Record<string, { source: string, name: string }>} */
+/** @type {Record<string, { source: string, name: string, contents: string }>} */
 const VERSIONS = {
-  en: { source: "README.md", name: "English" },
-  "zh-Hans": { source: "README.zh-CN.md", name: "简体中文" },
-  "zh-Hant": { source: "README.zh-TW.md", name: "繁體中文" },
+  en: { source: "README.md", name: "English", contents: "Contents" },
+  "zh-Hans": { source: "README.zh-CN.md", name: "简体中文", contents: "目录" },
+  "zh-Hant": { source: "README.zh-TW.md", name: "繁體中文", contents: "目錄" },
 };
 /** A script, its element and its picture. */
 const FIGURE = /<pre><code class="language-hw">([^<]*)<\/code><\/pre>\s*<p>(<high-water.*)<\/high-water><\/p>\s*<p>(<img.*>)<\/p>/g;
@@ -69,6 +69,18 @@ function body(markdown, lang) {
   return whole.replace(' loading="lazy"', "");
 }
 
+/**
+ * Puts a list of the sections before the first of them.
+ * @param {string} html
+ * @param {string} title
+ */
+function withContents(html, title) {
+  const headings = [...html.matchAll(/<h2 id="(.*?)">(.*?)<\/h2>/g)];
+  const items = headings.map(([, id, text]) => `<li><a href="#${id}">${text}</a></li>`);
+  const list = `<nav class="contents" aria-label="${title}"><strong>${title}</strong><ol>${items.join("")}</ol></nav>`;
+  return html.replace("<h2 ", () => `${list}<h2 `);
+}
+
 /** The colours of the pictures, as properties. */
 function palette() {
   const colours = [...read("crates/chart/src/look/palette.txt").matchAll(/^([\w-]+) +(#\w+) (#\w+)$/gm)];
@@ -91,7 +103,7 @@ export function addArticle(folder) {
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · Highwater</title>
 <meta name="description" content="${summary}"><meta property="og:title" content="${title}"><meta property="og:description" content="${summary}">
 <link rel="icon" href="${icon}"><style>${style}</style><script type="module" src="high-water.js"></script></head>
-<body><nav><a class="brand" href="./?lang=${lang}">Highwater</a>${others.join("")}</nav><main>${main}</main></body></html>\n`;
+<body><nav><a class="brand" href="./?lang=${lang}">Highwater</a>${others.join("")}</nav><main>${withContents(main, VERSIONS[lang].contents)}</main></body></html>\n`;
     writeFileSync(join(folder, fileOf(lang)), page);
   }
 }

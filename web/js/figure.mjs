@@ -1,4 +1,5 @@
-// Builds what a page needs for <high-water>: its script, a module with only the calls that it makes, and its languages.
+// Builds what a page needs for <high-water>: its script, a module with only the calls that it makes, its languages,
+// and the script of sandboxes.
 // A release of the page has these files, and so has the package for JavaScript:
 //   node web/js/figure.mjs FOLDER PROFILE
 import { build } from "esbuild";
@@ -34,6 +35,16 @@ function addVersion(folder) {
 }
 
 /**
+ * @param {string} source
+ * @param {string} outfile
+ * @param {import("esbuild").Plugin[]} plugins
+ */
+function bundle(source, outfile, plugins) {
+  const entryPoints = [join("crates/wasm/element", source)];
+  return build({ entryPoints, plugins, outfile, bundle: true, external: ["./highwater_*"], format: "esm", minify: true, charset: "utf8", logLevel: "warning" });
+}
+
+/**
  * @param {string} folder
  * @param {string} profile
  * @param {Awaited<ReturnType<typeof compile>>} compiled
@@ -42,8 +53,8 @@ export async function addFigure(folder, profile, { module, texts }) {
   await bind(module("highwater_wasm"), folder, NAME);
   await optimise(join(folder, `${NAME}_bg.wasm`), profile);
   addFigureTexts(join(folder, `${NAME}_`), texts);
-  const [entryPoints, plugins] = [["crates/wasm/element/high-water.js"], [addVersion(folder)]];
-  await build({ entryPoints, plugins, outdir: folder, bundle: true, external: ["./highwater_*"], format: "esm", minify: true, charset: "utf8", logLevel: "warning" });
+  await bundle("sandbox.js", join(folder, `${NAME}_sandbox.js`), []);
+  await bundle("high-water.js", join(folder, "high-water.js"), [addVersion(folder)]);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -9,7 +9,7 @@ pub(crate) mod draw;
 mod layout;
 mod model;
 pub(crate) mod overlay;
-mod timeline;
+pub(crate) mod timeline;
 pub(crate) mod zoom;
 
 use crate::account::Account;

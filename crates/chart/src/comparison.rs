@@ -1,6 +1,8 @@
 //! Several ways to replicate a log, side by side: a row each, with what was acknowledged over time
 //! and how long it took.
 
+pub(crate) mod majority;
+
 use crate::charts::draw::faults;
 use crate::columns::step_points;
 use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
@@ -11,6 +13,7 @@ use crate::pyramid::{Cache, Pyramid};
 use crate::scale::ValueScale;
 use crate::shapes::{Anchor, Chart, Class, Panel, Rect, Shape};
 use crate::words::{listed, says};
+use highwater_compare::Figures;
 use highwater_protocol::{FactId, Micros, Time};
 use highwater_sim::{History, Schedule, Series};
 use highwater_words::count as thousands;
@@ -38,6 +41,20 @@ pub struct SchemeRow<'a> {
     pub stalls: &'a [(Time, Time)],
     /// What half of the acknowledged records took at most, and 99 of 100.
     pub latency: Option<(Micros, Micros)>,
+}
+
+impl<'a> SchemeRow<'a> {
+    #[doc(hidden)]
+    pub fn new(name: String, figures: &'a Figures) -> SchemeRow<'a> {
+        SchemeRow {
+            name,
+            produced: figures.produced,
+            acknowledged: &figures.progress,
+            lost: figures.lost,
+            stalls: &figures.stalls,
+            latency: figures.latency_p50.zip(figures.latency_p99),
+        }
+    }
 }
 
 impl Chart {
@@ -106,14 +123,6 @@ impl Chart {
 fn draw_chart(frame: &mut Frame, row: &SchemeRow<'_>, strip: Rect) {
     let axis = frame.picture.axis;
     frame.picture.push(Class::Track, Shape::Rect(strip));
-    for (from, to) in row.stalls {
-        let (left, right) = (axis.x_clamped(*from), axis.x_clamped(*to));
-        let rect = Rect::from_edges(left, strip.y, right.max(left + 1.0), strip.bottom());
-        let length = seconds(to.since(*from));
-        let stalled = frame.words.stalled(&length);
-        let note = says(frame.words, frame.time_text(*from), stalled);
-        frame.noted(Class::Waiting, Shape::Rect(rect), note);
-    }
     let mut series = Series::default();
     series.push(Time::ZERO, 0);
     row.acknowledged.iter().for_each(|(time, total)| series.push(*time, *total as i64));
@@ -122,6 +131,14 @@ fn draw_chart(frame: &mut Frame, row: &SchemeRow<'_>, strip: Rect) {
     let span = (axis.from, axis.to);
     let points = step_points(&series, &Pyramid::new(&series), &axis, &scale, span);
     frame.picture.fill_below(Class::TotalArea, &points, scale.bottom);
+    for (from, to) in row.stalls {
+        let (left, right) = (axis.x_clamped(*from), axis.x_clamped(*to));
+        let rect = Rect::from_edges(left, strip.y, right.max(left + 1.0), strip.bottom());
+        let length = seconds(to.since(*from));
+        let stalled = frame.words.stalled(&length);
+        let note = says(frame.words, frame.time_text(*from), stalled);
+        frame.noted(Class::Waiting, Shape::Rect(rect), note);
+    }
     frame.picture.push(Class::Total, Shape::Line(points));
 }
 

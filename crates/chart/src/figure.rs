@@ -1,12 +1,15 @@
 //! Internal, and no part of the released interface: a figure in a document. It is the cluster at
 //! one instant, above a small chart of the whole run.
 
+pub(crate) mod sandbox;
+
 use crate::account::Account;
 use crate::charts::Extras;
+use crate::comparison::majority::BesideMajority;
 use crate::frame::Frame;
 use crate::options::Options;
 use crate::picture::ClusterPicture;
-use crate::picture::parts::Parts;
+use crate::picture::parts::{Part, Parts};
 use crate::pyramid::Cache;
 use crate::shapes::Chart;
 use crate::topics::first_partition;
@@ -30,6 +33,7 @@ pub struct Figure {
     pub options: FigureOptions,
     flow: ClusterPicture,
     account: Account,
+    majority: Option<BesideMajority>,
 }
 
 impl Figure {
@@ -44,7 +48,8 @@ impl Figure {
         let partition = partition.unwrap_or_else(|| first_partition(run.history()));
         let flow = ClusterPicture::showing(run, &ledger, (partition, is_whole), language)?
             .with_parts(parts);
-        Some(Figure { options, flow, account })
+        let majority = parts.has(Part::Majority).then(|| BesideMajority::new(run, partition));
+        Some(Figure { options, flow, account, majority: majority.flatten() })
     }
 
     /// The instant that shows most.
@@ -86,6 +91,9 @@ impl Figure {
             id: id.to_owned(),
             ..Options::default()
         };
+        if let Some(majority) = &self.majority {
+            return majority.chart(run, &options);
+        }
         let mut cache = Cache::default();
         let mut frame = Frame::new(run.history(), run.schedule(), &options, &mut cache);
         frame.account = Some(&self.account);

@@ -86,7 +86,7 @@ pub use charts::{
 pub use comparison::SchemeRow;
 pub use cover::{Cover, Severity, Sheet};
 #[doc(hidden)]
-pub use figure::{Figure, FigureOptions};
+pub use figure::{Figure, FigureOptions, sandbox::SandboxPicture};
 pub use legend::{LegendEntry, LegendSection, SAMPLE_HEIGHT, SAMPLE_WIDTH, legend, legend_of};
 pub use look::text::text_width;
 pub use messages::{Mark, Selection, SpaceTime};

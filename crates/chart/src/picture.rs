@@ -118,6 +118,11 @@ impl ClusterPicture {
         ClusterPicture { has_controls, ..self }
     }
 
+    /// With chosen parts, only the brokers have buttons.
+    fn has_all_controls(&self) -> bool {
+        self.has_controls && self.parts.has(Part::Details)
+    }
+
     /// Internal: whether a run has several partitions, beside those of Kafka's own topics.
     #[doc(hidden)]
     pub fn has_several(run: &Run) -> bool {

@@ -46,14 +46,8 @@ fn comparison(options: &Compare, run: &Run) -> Result<Comparison, Failure> {
 }
 
 fn draw(comparison: &Comparison, schedule: &Schedule, options: &Options, lang: Lang) -> Chart {
-    let rows = comparison.rows.iter().map(|row| SchemeRow {
-        name: row.scheme.name(lang),
-        produced: row.figures.produced,
-        acknowledged: &row.figures.progress,
-        lost: row.figures.lost,
-        stalls: &row.figures.stalls,
-        latency: row.figures.latency_p50.zip(row.figures.latency_p99),
-    });
+    let rows =
+        comparison.rows.iter().map(|row| SchemeRow::new(row.scheme.name(lang), &row.figures));
     let rows: Vec<SchemeRow<'_>> = rows.collect();
     Chart::comparing(&rows, &comparison.partition, schedule, options)
 }

@@ -142,7 +142,12 @@ impl<W: Write> Work<'_, W> {
         let Style { lang, .. } = self.style;
         let (x, first_line) = (self.style.texts().docs, block.line() as u32);
         let place = format!("{document}:{first_line}");
-        let source = Source { first_line, ..Source::new(document, block.script(), lang) };
+        let element = Element::new(&block.element().unwrap_or_default().1);
+        let script = match element.pictured(&block.script(), lang) {
+            Ok(script) => script,
+            Err(error) => return self.problem(&place, &error, "").map(|()| None),
+        };
+        let source = Source { first_line, ..Source::new(document, script, lang) };
         if source.text.lines().map(str::trim).all(|line| line.is_empty() || line.starts_with('#')) {
             return self.problem(&place, x.empty, x.empty_help).map(|()| None);
         }

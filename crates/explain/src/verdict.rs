@@ -5,11 +5,11 @@ use crate::assessment::{Assessment, Conclusion, Part};
 use crate::causes::{Causes, Inquiry, Kind};
 use crate::headline::Headline;
 use crate::message::story::{Story, StoryWriter};
-use crate::message::{Sentences, headline};
+use crate::message::{Sentences, headline, join};
 use crate::why::{self, Explanation, What, Why};
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
-use highwater_scenario::{Expectation, Lang, Plan, Subject};
+use highwater_scenario::{Expectation, Lang, Plan, Subject, expect};
 use highwater_sim::Outcome;
 use highwater_sim::Run;
 use highwater_sim::ledger::Ledger;
@@ -198,6 +198,28 @@ impl<'a> Verdict<'a> {
     /// Why an expectation failed, by the fact that decided it: what happened, then why, in one
     /// sentence each. Empty if no single fact decided it, or if the verdict already says it.
     pub fn explain(&self, expectation: &Expectation, fact: Option<FactId>) -> Vec<String> {
+        let subject = self.subject_of(expectation, fact);
+        let subject = subject.filter(|subject| self.worst() != Some(*subject));
+        let group =
+            subject.map(|it| why::Group { explanation: self.why().tell(it), values: Vec::new() });
+        group.map_or_else(Vec::new, |group| self.sentences.diagnosed(self.why(), &group))
+    }
+
+    /// Internal: the short reason why an expectation's measure has its value.
+    #[doc(hidden)]
+    pub fn reason_for(&self, expectation: &Expectation) -> Option<String> {
+        let fact = expect::decisive(expectation, self.run, &self.outcome, &self.ledger);
+        let subject = self.subject_of(expectation, fact)?;
+        // The reason of a loss speaks of "them", so their count comes first.
+        if let What::Lost { .. } = subject.what {
+            return self.harm_in_short(&[Kind::Lost])?.into_iter().reduce(|a, b| join(&a, &b));
+        }
+        // An error is explained by what held its client up.
+        let of_error = subject.what.error().and_then(|_| self.writer().reason_at(subject.time));
+        of_error.or_else(|| Some(self.sentences.main_reason(self.why(), &self.why().tell(subject))))
+    }
+
+    fn subject_of(&self, expectation: &Expectation, fact: Option<FactId>) -> Option<&why::Subject> {
         let of_records = self.why().subjects().iter().find(|subject| {
             let (producer, selected) = match subject.what {
                 What::Lost { producer, .. } => {
@@ -227,11 +249,7 @@ impl<'a> Verdict<'a> {
                 }
             })
         };
-        let subject = of_records.or_else(of_group).or_else(|| self.why().of_fact(fact?));
-        let subject = subject.filter(|subject| self.worst() != Some(*subject));
-        let group =
-            subject.map(|it| why::Group { explanation: self.why().tell(it), values: Vec::new() });
-        group.map_or_else(Vec::new, |group| self.sentences.diagnosed(self.why(), &group))
+        of_records.or_else(of_group).or_else(|| self.why().of_fact(fact?))
     }
 }
 

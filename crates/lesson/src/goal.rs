@@ -141,6 +141,7 @@ fn name(measure: Measure) -> fn(&GoalTexts, &str) -> String {
         Measure::LostValues => GoalTexts::lost_values,
         Measure::DuplicatedValues => GoalTexts::duplicated_values,
         Measure::Errors => GoalTexts::errors,
+        Measure::Acks => GoalTexts::acks,
         Measure::Leader => GoalTexts::leader,
         Measure::LeaderEpoch => GoalTexts::leader_epoch,
         Measure::PartitionEpoch => GoalTexts::partition_epoch,

@@ -8,6 +8,8 @@ mod goal;
 mod markdown;
 mod problem;
 mod reader;
+#[doc(hidden)]
+pub mod sandbox;
 
 pub use check::{check, play};
 pub use choices::{Bet, bets};

@@ -1,6 +1,8 @@
 //! The lessons and stories in `docs`: in every language, their goals can be reached, and their
 //! questions have the answers that the runs give.
 
+mod sandbox;
+
 use highwater_lesson::{Lesson, check, parse};
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -35,6 +35,8 @@ pub enum Observed {
     Set(NumberRuns),
     /// Kafka's errors, ascending by number.
     Errors(Vec<ErrorCode>),
+    /// The producer has `acks=all`.
+    All,
 }
 
 /// Whether an expectation came true.
@@ -85,6 +87,17 @@ pub fn holds(expectation: &Expectation, run: &Run, outcome: &Outcome) -> bool {
     compare(&observed, expectation.comparison, &expectation.value)
 }
 
+/// Internal: the fact that gave an expectation's measure its value, whether or not it holds.
+#[doc(hidden)]
+pub fn decisive(
+    expectation: &Expectation,
+    run: &Run,
+    outcome: &Outcome,
+    ledger: &Ledger,
+) -> Option<FactId> {
+    Check { expectation, run, outcome, program: &ledger.program }.decisive(ledger)
+}
+
 struct Check<'a> {
     expectation: &'a Expectation,
     run: &'a Run,
@@ -108,6 +121,7 @@ impl<'a> Check<'a> {
             Measure::DuplicatedValues => self.values(|producer| &producer.duplicated_values),
             Measure::Diverged => Observed::Set(logs::diverged(self)),
             Measure::Errors => Observed::Errors(self.errors()),
+            Measure::Acks => self.acks(),
             Measure::Position => self.position(),
             Measure::Read => Observed::Number(self.read()),
             measure if measure.counts_records() => self.count(),
@@ -220,6 +234,12 @@ impl<'a> Check<'a> {
         order::sort(&mut errors);
         errors.dedup();
         errors
+    }
+
+    fn acks(&self) -> Observed {
+        let Subject::Producer(index) = self.subject else { return Observed::Unknown };
+        let acks = self.run.schedule().producers[usize::from(index)].config.acks;
+        acks.count().map_or(Observed::All, |count| Observed::Number(count as i64))
     }
 
     fn consumer(&self) -> Option<&'a ConsumerHistory> {
@@ -380,14 +400,15 @@ fn compare(observed: &Observed, comparison: Comparison, value: &Expected) -> boo
             ordered(i128::from(*number).cmp(&i128::from(*value)))
         }
         (O::Duration(length), E::Duration(value)) => ordered(length.0.cmp(&value.micros)),
-        (O::None, E::None) => comparison == C::Equal,
+        (O::None, E::None) | (O::All, E::All) => comparison == C::Equal,
+        (O::All, _) | (_, E::All) => comparison == C::NotEqual,
         (O::None, _) | (O::Number(_), E::None) => comparison == C::NotEqual,
         (O::Set(set), value) => {
             let value = match value {
                 E::Set(runs) => normalise(runs.clone()),
                 E::Number(number) => vec![(*number, *number)],
                 E::None => Vec::new(),
-                E::Duration(_) | E::Error(_) => return false,
+                E::Duration(_) | E::Error(_) | E::All => return false,
             };
             match comparison {
                 C::Equal => *set == value,
@@ -416,6 +437,7 @@ impl fmt::Display for Observed {
         match self {
             Observed::Unknown => f.write_str("unknown"),
             Observed::None => f.write_str("none"),
+            Observed::All => f.write_str("all"),
             Observed::Number(number) => number.fmt(f),
             Observed::Duration(length) => Duration::from_micros(length.0).fmt(f),
             Observed::Set(runs) if runs.is_empty() => f.write_str("none"),

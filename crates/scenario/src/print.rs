@@ -269,6 +269,7 @@ impl Display for Expected {
                 _ => write!(f, "[{}]", runs.iter().map(run).collect::<Vec<_>>().join(",")),
             },
             Expected::Error(name) => f.write_str(name),
+            Expected::All => f.write_str("all"),
         }
     }
 }

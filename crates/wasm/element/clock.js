@@ -18,11 +18,12 @@ export const edges = (chart) => chart.querySelector("svg")?.getAttribute("data-a
  * @param {Element} chart It holds the charts, the line and the pill.
  * @param {number} share How much of the run has passed.
  * @param {string} words
+ * @param {boolean} [canBeDragged]
  */
-export function showClock(chart, share, words) {
+export function showClock(chart, share, words, canBeDragged = true) {
   const [, line, pill] = /** @type {HTMLElement[]} */ ([...chart.children]);
   const [from, to, top, bottom] = edges(chart);
-  pill.textContent = `‹ ${words} ›`;
+  pill.textContent = canBeDragged ? `‹ ${words} ›` : words;
   const now = from + (to - from) * share;
   const length = pill.clientWidth;
   const left = Math.min(now - length / 2, chart.clientWidth - length);

@@ -1,10 +1,12 @@
 // The control of a figure: a button that adds actions to its script, or a choice of values.
 // It is there before the engine, so that nothing moves when that arrives, and no click is lost.
+import { whenSeen } from "./intro.js";
 import { make } from "./markup.js";
 import { labels, prefersStill } from "./surroundings.js";
+import { Length, Options } from "./values.js";
 
 /**
- * @typedef {{ headings: string[], scripts: string[], written: number }} Choice
+ * @typedef {{ values: string[], headings: string[], scripts: string[], written: number }} Choice
  * @typedef {object} Engine The calls of crates/wasm/src/figure.rs.
  * @property {(script: string, choice: string, lang?: string) => Choice} figureChoice
  * @property {(script: string, choice: string, time: number) => boolean} [figureIsLeadIn] Earlier engines lack it.
@@ -30,10 +32,10 @@ export const CONTROL_STYLE = `
 #choice input{position:absolute;inset:0;width:100%;height:100%;opacity:0;cursor:pointer}
 #choice :has(:checked){background:currentColor;-webkit-text-fill-color:var(--c-panel);print-color-adjust:exact}
 #choice :has(:focus-visible){outline:auto;outline-offset:2px}
+#length{display:flex;flex:0 1 260px;align-items:center;gap:8px;min-width:150px}
+#length input{min-width:0;height:40px;cursor:pointer}
+#length b{min-width:3.2em;white-space:nowrap}
 #said{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}`;
-
-/** The share of a figure that must be in view before it plays by itself. */
-const MOSTLY = 0.8;
 
 export class Control {
   bar = Object.assign(make("div", ""), { id: "bar" });
@@ -48,8 +50,8 @@ export class Control {
   #start;
   /** @type {string[]} The script with each value, before the button has added anything. */
   #scripts = [];
-  /** @type {HTMLInputElement[]} */
-  #values = [];
+  /** @type {Options | Length | undefined} */
+  #values;
   #clock = { time: 0, end: 0, isPlaying: false };
   /** @type {IntersectionObserver | undefined} */
   #watcher;
@@ -77,11 +79,12 @@ export class Control {
     const { engine, script, time, end, lang } = start;
     const [choice, actions] = ["slider", "button"].map((name) => this.#figure.getAttribute(name));
     if (actions !== null) engine.figurePress(script, actions, time, end, lang);
-    const { scripts, written } = choice === null ? { scripts: [script], written: 0 } : engine.figureChoice(script, choice, lang);
-    if (choice !== null && !this.#values.some(({ checked }) => checked)) this.#values[written].checked = true;
-    [this.#start, this.#scripts] = [start, scripts];
+    const chosen = choice === null ? undefined : engine.figureChoice(script, choice, lang);
+    if (chosen) this.#values?.connect(chosen);
+    this.#start = start;
+    this.#scripts = chosen?.scripts ?? [script];
     const varied = choice ?? this.#figure.getAttribute("side-by-side");
-    if (varied?.includes("=") && this.#figure.hasAttribute("at") && time < end) {
+    if (varied?.includes("=") && this.#figure.matches("[at]:not([from])") && time < end) {
       this.isLeadIn = this.#figure.hasAttribute("autoplay") || engine.figureIsLeadIn?.(script, varied, Math.round(time));
     }
     this.script = this.#chosen;
@@ -105,20 +108,13 @@ export class Control {
 
   /** Plays once, when most of the figure is in view, unless the reader has begun by then. */
   playWhenSeen() {
-    if (this.#watcher) return;
-    this.#watcher = new IntersectionObserver(
-      (seen) => {
-        if (seen.every(({ intersectionRatio }) => intersectionRatio < MOSTLY)) return;
-        this.#watcher?.disconnect();
-        if (this.#clock.time === this.#start?.time) this.#figure.play();
-      },
-      { threshold: MOSTLY },
-    );
-    this.#watcher.observe(this.#figure);
+    this.#watcher ??= whenSeen(this.#figure, () => {
+      if (this.#clock.time === this.#start?.time) this.#figure.play();
+    });
   }
 
   get #chosen() {
-    return this.#scripts[this.#values.findIndex(({ checked }) => checked)] ?? this.#scripts[0];
+    return this.#scripts[this.#values?.index ?? 0] ?? this.#scripts[0];
   }
 
   /**
@@ -161,20 +157,17 @@ export class Control {
    * @param {string | null} label
    */
   #addChoice(choice, label) {
-    const [, words = "", values = ""] = /(\S+)\s*=(.*)/.exec(choice) ?? /(.*?) (\S+\s*,.*)/.exec(choice) ?? [];
+    const [, words = "", values = ""] = /(\S+)\s*=(.*)/.exec(choice) ?? /(.*?) (\S+\s*,.*)/.exec(choice) ?? /(.*) (\S+)/.exec(choice) ?? [];
     // A long setting breaks at its dots.
     const text = label ?? words.replaceAll(".", ".\u200b");
     const name = make(label ? "span" : "code", text);
-    const group = Object.assign(make("div", ""), { id: "choice", role: "radiogroup", ariaLabel: label ?? words });
-    this.#values = values.split(",").map((value) => {
-      const option = group.appendChild(make("label", value.trim().replace(/(?<=\d)(?=m?s$)/, " ")));
-      return option.appendChild(Object.assign(make("input", ""), { type: "radio", name: "value" }));
-    });
-    group.onchange = async () => {
+    const isRange = /^[^,]+\.\.[^,]+$/.test(values);
+    this.#values = isRange ? new Length(label ?? words) : new Options(values.split(","), label ?? words);
+    this.#values.box.oninput = async () => {
       const start = await this.#ready(name, text);
       if (start) await (this.isLeadIn ? this.#play(this.#chosen, start.time) : this.#show(this.#chosen, this.#instantAfterChange(start)));
     };
-    this.bar.append(name, group);
+    this.bar.append(name, this.#values.box);
   }
 
   /**

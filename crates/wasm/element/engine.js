@@ -36,6 +36,15 @@ const fetchModule = () =>
     import("./highwater_wasm.js").catch(() => Promise.reject(error)),
   );
 
+/** Only pages with a sandbox load its script. web/js/figure.mjs builds that from sandbox.js. */
+export const sandboxModule = () =>
+  // @ts-expect-error The build writes this file.
+  import("./highwater_figure_sandbox.js").catch((error) => {
+    troubles.set(error, "download");
+    warnOnce(`${HELP.download}: ${error}`);
+    throw error;
+  });
+
 async function load() {
   /** @type {Trouble} */
   let trouble = globalThis.WebAssembly ? "policy" : "browser";

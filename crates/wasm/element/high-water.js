@@ -1,16 +1,17 @@
-// <high-water>: a script that runs in any page. See docs/embedding.md.
+// <high-water>: a script that runs in any page. See docs/reference/element.md.
 //
 // All figures of a page share one engine, which is loaded when the first comes into view or is clicked, or for print.
 // There is no inline style or script, so it works with a strict content security policy.
 
 import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
 import { Control, CONTROL_STYLE } from "./control.js";
-import { engine } from "./engine.js";
+import { engine, sandboxModule } from "./engine.js";
 import { keepGestures } from "./gestures.js";
 import { hideScripts, HOST_STYLE } from "./host-style.js";
 import { illustratePage } from "./illustrate.js";
+import { Intro } from "./intro.js";
 import { loadLanguage } from "./languages.js";
-import { blockOf, make, scriptIn } from "./markup.js";
+import { blockOf, instantIn, make, scriptIn } from "./markup.js";
 import { Notice, NOTICE_STYLE } from "./notice.js";
 import { enrol, PRINT_STYLE, watchPrinting, withdraw } from "./printing.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
@@ -23,7 +24,6 @@ const PLAYED_MS = 15_000;
 const PICTURE_MS = 50;
 /** Events between two pauses in which the page can draw. */
 const SLICE = 20_000;
-const MICROS = { ms: 1e3, s: 1e6, m: 6e7, h: 3.6e9 };
 const PARTS = ["verdict", "stage", "controls"];
 const PANELS = ["actions", "overview", "controllers", "leaders", "leader_count", "replicas", "isr", "offsets", "groups", "producers"];
 const SHOWN = "stage controls timeline";
@@ -113,6 +113,8 @@ class HighWater extends HTMLElement {
   #rooms = new Map();
   #notice;
   #leg;
+  #intro = new Intro(this, () => this.#playIntro());
+  #sandbox;
   #tour = new Tour({ seek: (time) => this.seek(time), pause: () => this.pause(), playTo: (leg) => this.#playTo(leg) });
 
   constructor() {
@@ -160,6 +162,9 @@ class HighWater extends HTMLElement {
     this.#earlier?.free();
     this.#run = this.#earlier = this.#script = this.#begun = undefined;
     this.#tour.connect();
+    this.#intro.cancel();
+    this.#sandbox?.close();
+    this.#sandbox = undefined;
     this.#panes?.box.remove();
     this.#panes = undefined;
   }
@@ -173,6 +178,7 @@ class HighWater extends HTMLElement {
       await loadLanguage(this.#language, engine);
       this.#engine = await engine();
       if (!/^\s*[^#\s]/m.test(script)) throw Object.assign(new Error(this.#engine.words(this.#language).empty), { diagnostics: [] });
+      if (this.hasAttribute("sandbox")) return await this.#openSandbox(script);
       const runs = [script, this.#before].map((text) => (text === undefined ? text : new this.#engine.Simulation(text)));
       for (const run of runs) while (run?.advance(SLICE)) await new Promise((resolve) => setTimeout(resolve));
       // Meanwhile it may have got another script, or have been removed from the page.
@@ -194,7 +200,8 @@ class HighWater extends HTMLElement {
     this.#draw();
     this.#tell("ready");
     this.#tell("verdict", this.#report);
-    if (!this.hasAttribute("autoplay") || prefersStill()) return;
+    if (this.hasAttribute("from") && !prefersStill()) this.#intro.expect();
+    if (!this.hasAttribute("autoplay") || this.hasAttribute("from") || prefersStill()) return;
     if (this.#control) this.#control.playWhenSeen();
     else if (this.#seen) this.#playByItself();
     else this.#playsWhenSeen = true;
@@ -208,11 +215,36 @@ class HighWater extends HTMLElement {
 
   play() {
     if (this.#button) return void this.#begin().then(() => this.#run && this.play());
-    if (this.#rests || this.#time >= this.#end) this.#time = this.#control?.isLeadIn ? this.#start() : 0;
+    if (this.#sandbox) return this.#sandbox.play();
+    if (this.#rests || this.#time >= this.#end) this.#time = instantIn(this, "from") ?? (this.#control?.isLeadIn ? this.#start() : 0);
     this.#playTo();
   }
 
+  /** Plays up to the instant that the figure shows now. */
+  #playIntro() {
+    const goal = this.#time;
+    this.#time = Math.min(instantIn(this, "from") ?? 0, goal);
+    this.#playTo({ goal, rests: this.#rests });
+  }
+
+  async #openSandbox(script) {
+    const { Sandbox } = await sandboxModule();
+    if (script !== this.#script) return;
+    this.#sandbox?.close();
+    this.#sandbox = undefined;
+    const paint = (charts, cluster) => {
+      this.#paintCharts(charts, cluster);
+      fill(this.#part("#stage"), bare(cluster));
+    };
+    this.#sandbox = new Sandbox({ figure: this, engine: this.#engine, script, time: instantIn(this, "at") ?? 0, paint, isVisible, prefersStill, playground });
+    this.#notice.clear();
+    this.#dismiss();
+    this.#part("slot").className = "live";
+    this.#tell("ready");
+  }
+
   #playTo(leg) {
+    this.#intro.cancel();
     this.#leg = leg;
     this.#playing = true;
     this.#playsWhenSeen = false;
@@ -234,6 +266,7 @@ class HighWater extends HTMLElement {
   }
 
   pause() {
+    this.#sandbox?.pause();
     this.#playing = this.#playsWhenSeen = false;
     this.#move();
   }
@@ -241,6 +274,7 @@ class HighWater extends HTMLElement {
   /** Shows an instant, in microseconds of simulated time. */
   seek(time) {
     if (this.#button) return void this.#begin().then(() => this.#run && this.seek(time));
+    this.#intro.cancel();
     this.#rests = false;
     this.#time = Math.min(Math.max(time, 0), this.#end);
     this.#move();
@@ -323,7 +357,7 @@ class HighWater extends HTMLElement {
     this.#part("slot").classList.toggle("expects", isExpected && !this.matches("[show],[parts],[side-by-side]"));
     if (this.#css) this.#notice.clear();
     else this.#notice.expect(label === 1);
-    if (!this.#waits || this.#run) return this.#dismiss();
+    if (!this.#waits || this.#run || this.#sandbox) return this.#dismiss();
     this.#button ??= Object.assign(make("button", ""), { id: "start", onclick: () => this.#watch() });
     this.#button.textContent = `${label === 1 ? "" : "▶\ufe0e "}${labels(this.#language)[label]}`;
     this.#button.ariaLive = "polite";
@@ -371,8 +405,7 @@ class HighWater extends HTMLElement {
 
   /** The instant in the attribute `at`, such as `6.5s`; by default the one that shows most, or the start. */
   #start() {
-    const [, count, unit] = /^([\d.]+)(\w+)$/.exec(this.getAttribute("at")) ?? [];
-    return unit in MICROS ? count * MICROS[unit] : this.#playsFromStart ? 0 : Infinity;
+    return instantIn(this, "at") ?? (this.#playsFromStart ? 0 : Infinity);
   }
 
   get #language() {
@@ -421,8 +454,9 @@ class HighWater extends HTMLElement {
       const { goal, rate } = this.#leg ?? { goal: this.#end };
       const perMilli = speed > 0 ? speed * 1e3 : (rate ? rate / 1e3 : this.#end / PLAYED_MS);
       this.seek(Math.min(this.#time + passed * perMilli, goal));
-      if (this.#time < goal) this.#next(now);
-      else this.pause();
+      if (this.#time < goal) return this.#next(now);
+      this.#rests = Boolean(this.#leg?.rests);
+      this.pause();
     });
   }
 
@@ -497,13 +531,17 @@ class HighWater extends HTMLElement {
     this.#width = width;
     // Beside the cluster, the values of the run's end would contradict those of its instant.
     const svg = isSmall ? run.figureTimeline(width, this.#heights[1]) : run.svg({ ...this.#drawing, panels, no_values: shown.includes("stage") });
-    const [ofChart, ofCluster] = [svg, this.#cluster].map((it) => STYLE.exec(it)?.[1] ?? "");
+    this.#part("#controls input").ariaLabel = time;
+    this.#paintCharts(svg, this.#cluster);
+    this.#move();
+  }
+
+  #paintCharts(svg, cluster) {
+    const [ofChart, ofCluster] = [svg, cluster].map((it) => STYLE.exec(it)?.[1] ?? "");
     // The charts' rules for text must not reach the cluster.
     this.#css = ofChart.replaceAll("#hw ", "#chart ") + ofCluster;
-    fill(chart.firstChild, bare(svg));
-    this.#part("#controls input").ariaLabel = time;
+    fill(this.#part("#chart").firstChild, bare(svg));
     this.#dress();
-    this.#move();
   }
 
   /** Chooses light or dark by the colour of the text around it. */

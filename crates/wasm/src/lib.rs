@@ -27,6 +27,7 @@ pub mod options;
 mod options;
 mod refusal;
 mod released;
+mod sandbox;
 #[cfg(feature = "tools")]
 mod searching;
 #[cfg(feature = "tools")]

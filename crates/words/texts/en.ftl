@@ -141,7 +141,7 @@ page-lessons-begin = Start with the lessons
 page-lessons-help = Learn replication in seventeen short lessons: guess, run, and reach a goal
 page-lessons-missing = The lessons didn't load. Check your connection, then open them again.
 page-article = How replication works
-page-article-help = New to Kafka? Start here: 15 minutes, with figures to try
+page-article-help = New to Kafka? Start here: 20 minutes, with figures to try
 # Its file beside the playground, which web/js/article.mjs writes.
 page-article-address = learn.html
 # $number, $count
@@ -5218,6 +5218,7 @@ word-measure-failed-but-present = records that failed, yet are in the log
 word-measure-lost-values = the set of lost records, counted from 0
 word-measure-duplicated-values = the set of duplicated records, counted from 0
 word-measure-errors = the errors that a client got
+word-measure-acks = a producer's setting `acks`
 word-measure-leader = the leader of a partition
 word-measure-leader-epoch = the leader epoch of a partition
 word-measure-partition-epoch = the epoch of a partition's metadata
@@ -5293,6 +5294,7 @@ word-instead-destroy = write `crash broker 2`, and `wipe broker 2` for the loss 
 
 compare-own-acks = acks={ $acks } by producer
 compare-quorum = Majority quorum (Raft)
+compare-isr = Kafka's ISR
 compare-asynchronous = Primary/backup, asynchronous
 compare-synchronous = Primary/backup, synchronous
 compare-not-for-raft = `{ $action }` does nothing to Raft, which has nothing like it
@@ -6406,6 +6408,22 @@ tour-back = Back
 tour-notes = Play from the start to read the author's notes.
 tour-steps = Play from the start to see what happened, step by step.
 
+sandbox-tasks = Can you…
+sandbox-hint = Hint
+sandbox-done = Done
+sandbox-open-run = Open that run
+sandbox-open = Open this run in the playground
+sandbox-copied = Copied
+sandbox-stop = Shut down
+sandbox-cut = Cut off
+sandbox-cut-help = from the other brokers
+sandbox-slow-help = each message takes 1 s
+sandbox-heal = Repair its links
+sandbox-restarted = The cluster started again, because { $key } can't change while it runs.
+sandbox-too-long = The cluster had run for a long time, so it started again.
+sandbox-met-at-start = the goal `{ $goal }` is reached before the reader does anything: change the goal or the script
+sandbox-no-setting = `{ $text }` is no setting: write a name, a setting and its values, such as `web acks=1,all`, with `;` between two settings
+
 open-at = Highwater is open at { $address }
 open-by-hand = Open this address in a browser: { $address }
 open-saves = Your changes are saved to { $file }.
@@ -6548,6 +6566,7 @@ goal-diverged = The list of offsets at which the replicas of { $subject } differ
 goal-lost-values = The list of lost records of { $subject }
 goal-duplicated-values = The list of duplicated records of { $subject }
 goal-errors = The list of errors that { $subject } gets
+goal-acks = The setting acks of { $subject }
 goal-position = The position of { $subject }
 goal-read = The number of records that { $subject } has read
 goal-processed = { $records } processed

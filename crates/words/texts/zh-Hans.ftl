@@ -129,7 +129,7 @@ page-lessons-begin = 从课程开始
 page-lessons-help = 用十七节短课学会副本机制：先猜，再运行，然后达成目标
 page-lessons-missing = 课程没有加载成功。请检查网络连接，再重新打开。
 page-article = 副本机制图解
-page-article-help = 刚接触 Kafka？从这里开始：15 分钟，插图都能动手试
+page-article-help = 刚接触 Kafka？从这里开始：20 分钟，插图都能动手试
 page-article-address = learn.zh-Hans.html
 page-lesson-step = 第 { $number } 步，共 { $count } 步
 page-lesson-right = 答对了。
@@ -3756,6 +3756,7 @@ word-measure-failed-but-present = 写入失败却在日志中的消息
 word-measure-lost-values = 丢失消息的集合，从 0 起计数
 word-measure-duplicated-values = 重复消息的集合，从 0 起计数
 word-measure-errors = 客户端收到的错误
+word-measure-acks = 生产者的 `acks` 参数
 word-measure-leader = 分区的 leader
 word-measure-leader-epoch = 分区的 leader epoch
 word-measure-partition-epoch = 分区元数据的 epoch
@@ -3831,6 +3832,7 @@ word-instead-destroy = 请写 `crash broker 2`；磁盘丢失写作 `wipe broker
 
 compare-own-acks = acks={ $acks }（因生产者而异）
 compare-quorum = 多数派（Raft）
+compare-isr = Kafka 的 ISR
 compare-asynchronous = 主从异步复制
 compare-synchronous = 主从同步复制
 compare-not-for-raft = `{ $action }` 对 Raft 不起作用：它没有对应的操作
@@ -4734,6 +4736,22 @@ tour-back = 后退
 tour-notes = 从头播放，可以看到作者的旁白。
 tour-steps = 从头播放，可以一步一步看到经过。
 
+sandbox-tasks = 你能做到吗
+sandbox-hint = 提示
+sandbox-done = 已完成
+sandbox-open-run = 打开那次运行
+sandbox-open = 在 Highwater 中打开这次运行
+sandbox-copied = 已复制
+sandbox-stop = 优雅关闭
+sandbox-cut = 切断链路
+sandbox-cut-help = 与其他 broker 之间
+sandbox-slow-help = 每个请求或响应要 1 s
+sandbox-heal = 恢复链路
+sandbox-restarted = { $key } 不能在运行中修改，所以集群重新开始了。
+sandbox-too-long = 集群已经运行了很久，所以重新开始了。
+sandbox-met-at-start = 读者还什么都没做，目标 `{ $goal }` 就已经达成：请修改目标或脚本
+sandbox-no-setting = `{ $text }` 不是参数：请写出名称、参数和取值，例如 `web acks=1,all`，两项参数之间用 `;` 分隔
+
 open-at = Highwater 已在此打开：{ $address }
 open-by-hand = 请在浏览器中打开：{ $address }
 open-saves = 你的修改会保存到 { $file }。
@@ -4841,6 +4859,7 @@ goal-diverged = { $subject } 各副本不一致的偏移量
 goal-lost-values = { $subject } 丢失的消息
 goal-duplicated-values = { $subject } 重复的消息
 goal-errors = { $subject } 收到的错误
+goal-acks = { $subject } 的 acks
 goal-position = { $subject } 的位置
 goal-read = { $subject } 读到的消息数
 goal-processed = 处理的消息{ $records }

@@ -129,7 +129,7 @@ page-lessons-begin = 從課程開始
 page-lessons-help = 用十七堂短課學會副本機制：先猜，再執行，然後達成目標
 page-lessons-missing = 課程沒有載入成功。請檢查網路連線，再重新開啟。
 page-article = 副本機制圖解
-page-article-help = 剛接觸 Kafka？從這裡開始：15 分鐘，插圖都能動手試
+page-article-help = 剛接觸 Kafka？從這裡開始：20 分鐘，插圖都能動手試
 page-article-address = learn.zh-Hant.html
 page-lesson-step = 第 { $number } 步，共 { $count } 步
 page-lesson-right = 答對了。
@@ -3756,6 +3756,7 @@ word-measure-failed-but-present = 寫入失敗卻在日誌中的訊息
 word-measure-lost-values = 遺失訊息的集合，從 0 起計數
 word-measure-duplicated-values = 重複訊息的集合，從 0 起計數
 word-measure-errors = 用戶端收到的錯誤
+word-measure-acks = 生產者的 `acks` 設定
 word-measure-leader = partition 的 leader
 word-measure-leader-epoch = partition 的 leader epoch
 word-measure-partition-epoch = partition 中繼資料的 epoch
@@ -3831,6 +3832,7 @@ word-instead-destroy = 請寫 `crash broker 2`；磁碟遺失寫作 `wipe broker
 
 compare-own-acks = acks={ $acks }（依生產者而異）
 compare-quorum = quorum（Raft）
+compare-isr = Kafka 的 ISR
 compare-asynchronous = 主從非同步複製
 compare-synchronous = 主從同步複製
 compare-not-for-raft = `{ $action }` 對 Raft 不起作用：它沒有對應的操作
@@ -4734,6 +4736,22 @@ tour-back = 返回
 tour-notes = 從頭播放，可以看到作者的旁白。
 tour-steps = 從頭播放，可以一步一步看到經過。
 
+sandbox-tasks = 你能做到嗎
+sandbox-hint = 提示
+sandbox-done = 已完成
+sandbox-open-run = 開啟那次執行
+sandbox-open = 在 Highwater 中開啟這次執行
+sandbox-copied = 已複製
+sandbox-stop = 正常關閉
+sandbox-cut = 切斷鏈路
+sandbox-cut-help = 與其他 broker 之間
+sandbox-slow-help = 每個請求或回應要 1 s
+sandbox-heal = 恢復鏈路
+sandbox-restarted = { $key } 不能在執行中修改，所以叢集重新開始了。
+sandbox-too-long = 叢集已經執行了很久，所以重新開始了。
+sandbox-met-at-start = 讀者還什麼都沒做，目標 `{ $goal }` 就已經達成：請修改目標或腳本
+sandbox-no-setting = `{ $text }` 不是設定：請寫出名稱、設定和值，例如 `web acks=1,all`，兩項設定之間用 `;` 分隔
+
 open-at = Highwater 已在此開啟：{ $address }
 open-by-hand = 請在瀏覽器中開啟：{ $address }
 open-saves = 你的修改會儲存到 { $file }。
@@ -4841,6 +4859,7 @@ goal-diverged = { $subject } 各副本不一致的 offset
 goal-lost-values = { $subject } 遺失的訊息
 goal-duplicated-values = { $subject } 重複的訊息
 goal-errors = { $subject } 收到的錯誤
+goal-acks = { $subject } 的 acks
 goal-position = { $subject } 的位置
 goal-read = { $subject } 讀到的訊息數
 goal-processed = 處理的訊息{ $records }

@@ -1,6 +1,4 @@
-//! The one-way order of the crates: `protocol <- sim <- scenario <- explain <- report <- search`,
-//! `sim <- chart`, `scenario <- conformance`, with `cli`, `wasm` and `web` on top, and `words` for
-//! all who speak to readers. Who is not named is forbidden.
+//! The one-way order of the crates. A crate may use only those that its row names.
 
 use super::Problem;
 use crate::test::{ALSO_NATIVE, BROWSER_CRATES};
@@ -21,7 +19,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("compare", "words protocol sim scenario"),
     ("report", "protocol sim scenario compare explain"),
     ("lesson", "words protocol sim scenario explain report"),
-    ("chart", "words protocol sim explain"),
+    ("chart", "words protocol sim compare explain"),
     ("image", "scenario"),
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),

@@ -13,7 +13,7 @@ use highwater_words::count;
 /// The height of the plot of offsets, if the chart is given none; and the least.
 const PLOT: (f64, f64) = (72.0, 48.0);
 /// Kept free at the left for the button that plays: in a wide chart, and in a narrow one.
-const BUTTON: (f64, f64) = (52.0, 34.0);
+pub(crate) const BUTTON: (f64, f64) = (52.0, 34.0);
 
 impl Frame<'_> {
     pub(crate) fn timeline(mut self, parts: Parts) -> Chart {

@@ -194,7 +194,7 @@ impl ClusterPicture {
     pub(super) fn can_send(&self, run: &Run, node: Node) -> Option<Node> {
         let Node::Producer(index) = node else { return None };
         let is_output = run.schedule().producers[usize::from(index)].config.input.is_some();
-        (self.has_controls && !is_output).then_some(Node::Send(index))
+        (self.has_all_controls() && !is_output).then_some(Node::Send(index))
     }
 }
 

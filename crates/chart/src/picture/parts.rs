@@ -26,11 +26,13 @@ pub(crate) enum Part {
     Heartbeats,
     /// Lost and truncated records.
     Lost,
+    /// The small chart compares the run with a majority quorum. The whole picture doesn't.
+    Majority,
     /// All that has no name. Only the whole picture has it.
     Details,
 }
 
-const NAMES: [(&str, Part); 12] = [
+const NAMES: [(&str, Part); 13] = [
     ("brokers", Part::Brokers),
     ("producers", Part::Producers),
     ("consumers", Part::Consumers),
@@ -43,13 +45,16 @@ const NAMES: [(&str, Part); 12] = [
     ("controller", Part::Controller),
     ("heartbeats", Part::Heartbeats),
     ("lost", Part::Lost),
+    ("majority", Part::Majority),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Parts(u16);
 
 impl Parts {
-    pub const ALL: Parts = Parts(!(1 << Part::Latency as u16 | 1 << Part::Heartbeats as u16));
+    pub const ALL: Parts = Parts(
+        !(1 << Part::Latency as u16 | 1 << Part::Heartbeats as u16 | 1 << Part::Majority as u16),
+    );
 
     /// Reads names with spaces or commas between them.
     ///

@@ -6,8 +6,8 @@ use highwater_scenario::literal::Duration;
 use highwater_scenario::{Lang, nearest};
 use highwater_words::texts;
 
-const OWN: &str = "at autoplay before button label lang loading partition parts playground show \
-                   side-by-side slider speed still theme";
+const OWN: &str = "at autoplay before button from label lang loading partition parts playground \
+                   sandbox show side-by-side slider speed still theme";
 /// HTML's global attributes, which every element can have.
 const HTML: &str = "accesskey anchor autocapitalize autocorrect autofocus class contenteditable \
                     dir draggable elementtiming enterkeyhint exportparts headingoffset \
@@ -152,7 +152,7 @@ mod tests {
 
     #[test]
     fn the_manual_names_every_attribute_and_all_that_can_be_shown() {
-        let manual = include_str!("../../../../docs/embedding.md");
+        let manual = include_str!("../../../../docs/reference/element.md");
         for word in OWN.split(' ').chain(SHOWN.split(' ')) {
             assert!(manual.contains(&format!("`{word}`")), "{word}");
         }

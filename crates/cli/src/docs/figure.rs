@@ -6,6 +6,7 @@ use highwater_chart::svg::{self, Still};
 use highwater_chart::{Figure, FigureOptions, Options, Parts, Severity};
 use highwater_explain::Verdict;
 use highwater_explain::message::join;
+use highwater_lesson::sandbox::{Sandbox, without_goals};
 use highwater_protocol::Time;
 use highwater_scenario::edit::figure::{choose, press};
 use highwater_scenario::{Lang, Names, Plan, compile};
@@ -15,7 +16,7 @@ use highwater_words::texts;
 impl Element {
     /// Whether it has neither chosen parts nor a control.
     pub fn is_plain(&self) -> bool {
-        !self.has_any(&["parts", "button", "slider", "side-by-side"])
+        !self.has_any(&["parts", "button", "slider", "side-by-side", "sandbox"])
     }
 
     /// Whether `at` is where the figure begins to play.
@@ -31,13 +32,22 @@ impl Element {
         // A plain figure shows the end instead.
         let is_late = |time| time > end && !self.is_plain();
         let is_wrong = |name| self.get(name).is_some() && self.time(name).is_none_or(is_late);
-        if let Some(name) = ["at", "still"].into_iter().find(|name| is_wrong(name)) {
+        if let Some(name) = ["at", "from", "still"].into_iter().find(|name| is_wrong(name)) {
             return Err(x.figure_bad_time(name));
         }
         match self.get("speed").is_none_or(|it| it.parse().is_ok_and(|speed: f64| speed > 0.0)) {
             true => Ok(()),
             false => Err(x.figure_bad_speed.to_owned()),
         }
+    }
+
+    /// The script that the picture shows. A sandbox's goals are for the reader to reach, so they
+    /// are checked here, and then left out.
+    pub fn pictured(&self, text: &str, lang: Lang) -> Result<String, String> {
+        let settings = self.get("sandbox").filter(|_| compile(text).plan.is_some());
+        let Some(settings) = settings else { return Ok(text.to_owned()) };
+        Sandbox::new(text, settings, self.time("at").unwrap_or(Time::ZERO), lang)?.check()?;
+        Ok(without_goals(text))
     }
 
     /// The scripts that stand side by side, each with its heading; or the only one.

@@ -56,6 +56,12 @@ impl Section {
         (Figure::new(&run, options).expect("it has a partition"), run)
     }
 
+    /// The small chart, with its description for screen readers.
+    fn chart(&self, script: &str) -> String {
+        let (figure, run) = self.figure(script);
+        plain(&svg::render(&figure.timeline(&run, (718, None), "hw"), Theme::Light))
+    }
+
     /// The cluster where the figure comes to rest.
     fn at_rest(&self, script: &str) -> String {
         let (figure, run) = self.figure(script);
@@ -72,7 +78,14 @@ fn plain(text: &str) -> String {
     first.chain(others).collect::<String>().replace("**", "").replace('\n', " ")
 }
 
+/// Without the sandbox, whose tasks `crates/lesson/tests/sandbox` plays.
 fn sections(file: &str) -> Vec<Section> {
+    let mut all = sections_with_sandbox(file);
+    assert_eq!(all.pop().map(|last| last.name).as_deref(), Some("sandbox"));
+    all
+}
+
+fn sections_with_sandbox(file: &str) -> Vec<Section> {
     let text = fs::read_to_string(root().join("docs/learn").join(file)).expect("it is text");
     let section = |text: &str| {
         let (before, rest) = text.split_once("```hw ")?;
@@ -106,11 +119,15 @@ fn each_claim_of_the_article_holds_in_its_run() {
         let (_, script) = scripts.iter().find(|it| it.0 == value).expect("it has this value");
         let mut expecting = script.clone();
         for line in expectations.split("; ") {
-            match line.strip_prefix("shows ") {
-                Some(words) => {
-                    assert!(plain(&all[0][index].at_rest(script)).contains(words), "{line}")
+            let section = &all[0][index];
+            match line.split_once(' ') {
+                Some(("shows", words)) => {
+                    assert!(plain(&section.at_rest(script)).contains(words), "{line}")
                 }
-                None => expecting += &format!("expect {line}\n"),
+                Some(("compares", words)) => {
+                    assert!(section.chart(script).contains(words), "{line}")
+                }
+                _ => expecting += &format!("expect {line}\n"),
             }
         }
         let done = highwater("run -", &expecting);
@@ -125,18 +142,28 @@ fn each_claim_of_the_article_holds_in_its_run() {
 #[test]
 fn each_value_of_a_choice_gives_another_picture_at_once() {
     for section in sections("README.md") {
-        let scripts = section.scripts();
-        let pictures = BTreeSet::from_iter(scripts.iter().map(|it| section.at_rest(&it.1)));
+        let mut scripts = section.scripts();
+        // Neighbours in a range of time can look alike. Its ends must not.
+        if section.attribute("slider").is_some_and(|choice| choice.contains("s..")) {
+            scripts.drain(1..scripts.len() - 1);
+        }
+        let compares = section.attribute("parts").is_some_and(|parts| parts.contains("majority"));
+        let point = if compares { Section::chart } else { Section::at_rest };
+        let pictures = BTreeSet::from_iter(scripts.iter().map(|it| point(&section, &it.1)));
         assert_eq!(pictures.len(), scripts.len(), "{}", section.name);
     }
 }
 
 #[test]
-fn each_slider_of_the_article_rests_at_its_point() {
+fn each_figure_plays_from_before_an_event_to_its_point() {
     for section in sections("README.md") {
-        let Some(choice) = section.attribute("slider") else { continue };
-        let chosen = choose(&section.script, choice, Lang::En).expect("it fits the script");
-        assert!(!chosen.is_lead_in(section.start()), "{}", section.name);
+        let from = section.attribute("from").and_then(Duration::parse).expect("it plays").micros;
+        let speed = section.attribute("speed").map_or(1.0, |it| it.parse().expect("a number"));
+        let seconds = (section.start().0 - from) as f64 / 1e6 / speed;
+        assert!((1.0..11.0).contains(&seconds), "{} plays for {seconds} s", section.name);
+        let actions = compile(&section.script).plan.expect("it has no errors").schedule.actions;
+        let is_soon = |time: Time| (from..=from + 1_500_000).contains(&time.0);
+        assert!(actions.iter().any(|it| is_soon(it.at)), "{}", section.name);
     }
 }
 
@@ -145,18 +172,21 @@ fn the_article_has_the_same_figures_in_each_language() {
     let figures = |sections: &Vec<Section>| -> Vec<String> {
         let unlabelled =
             |it: &Section| it.element.replace(it.attribute("label").unwrap_or("\n"), "");
-        sections.iter().map(|it| format!("{}{}", it.script, unlabelled(it))).collect()
+        let code =
+            |it: &Section| String::from_iter(it.script.lines().filter(|it| !it.starts_with('#')));
+        sections.iter().map(|it| format!("{}{}", code(it), unlabelled(it))).collect()
     };
-    let all = languages();
-    assert_eq!(all[0].len(), 17);
+    let all = ["README.md", "README.zh-CN.md", "README.zh-TW.md"].map(sections_with_sandbox);
+    assert_eq!(all[0].len(), 18);
     assert!(all.iter().all(|sections| figures(sections) == figures(&all[0])));
     for section in &all[0] {
-        let controls = ["button", "slider"].iter().filter_map(|name| section.attribute(name));
+        let controls =
+            ["button", "slider", "sandbox"].iter().filter_map(|name| section.attribute(name));
         assert_eq!(controls.count(), 1, "{}", section.name);
     }
 }
 
-/// Each word, and the figure whose text explains it. The article never explains the last ones.
+/// Each word, and the figure whose text explains it. No figure's text explains the last ones.
 const WORDS: [(&str, &str); 22] = [
     ("replica", "replica"),
     ("leader", "leader"),
@@ -176,7 +206,7 @@ const WORDS: [(&str, &str); 22] = [
     ("lost", "puzzle"),
     ("unclean", "unclean"),
     ("partition", "partition"),
-    ("group", "offset"),
+    ("group", ""),
     ("epoch", ""),
     ("fenced", ""),
     ("coordinator", ""),
@@ -189,7 +219,7 @@ const CLUES: [&str; 2] = ["acks", "acknowledge"];
 /// readers count too.
 fn shown(section: &Section, script: &str) -> String {
     let (figure, run) = section.figure(script);
-    let mut texts = plain(&svg::render(&figure.timeline(&run, (718, None), "hw"), Theme::Light));
+    let mut texts = section.chart(script);
     for time in (0..=run.now().0).step_by(250_000) {
         let svg = figure.cluster(&run, Time(time), (718, 400));
         texts.extend(svg.split("aria-label=\"").nth(1).and_then(|it| it.split('"').next()));
@@ -237,7 +267,7 @@ fn the_pictures_of_the_article_are_as_drawn() {
     let check = if std::env::var_os("UPDATE_EXPECT").is_some() { "" } else { "--check" };
     let done = highwater(&format!("docs docs/learn --width 324 {check}"), "");
     assert_eq!(done.status, 0, "{}", done.stdout);
-    assert!(done.stdout.contains("Scripts checked: 51. Problems: 0."), "{}", done.stdout);
+    assert!(done.stdout.contains("Scripts checked: 54. Problems: 0."), "{}", done.stdout);
 }
 
 #[test]

@@ -50,6 +50,8 @@ fn part(mark: &str, old: &str, text: &str, path: &Path) -> String {
         "..." => return old.to_owned(),
         // Written by the test that replays them: `crates/conformance/tests/cases.rs`.
         "recordings" => return old.to_owned(),
+        "recorded" => return total_of_recordings(0),
+        "agreeing" => return total_of_recordings(1),
         "download" => return address::download(REPOSITORY, lang),
         "image" => return address::image_note(REPOSITORY, lang),
         "example" => return example(name, lang),
@@ -76,6 +78,14 @@ fn part(mark: &str, old: &str, text: &str, path: &Path) -> String {
     let head: Vec<&str> = old.lines().take(3).collect();
     assert!(head.last().is_some_and(|line| line.starts_with("|---")), "{mark} has no header");
     head.join("\n") + &rows
+}
+
+/// A number in the last row of the table of recordings.
+fn total_of_recordings(column: usize) -> String {
+    let text =
+        fs::read_to_string(crate::tool::root().join("docs/fidelity.md")).expect("it is there");
+    let totals = text.lines().find_map(|row| row.strip_prefix("| all | |")).expect("it has totals");
+    totals.split('|').nth(column).expect("it has that column").trim().to_owned()
 }
 
 fn lang_of(path: &Path) -> Lang {

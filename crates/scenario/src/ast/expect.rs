@@ -66,6 +66,7 @@ highwater_words::words! {
         Written = "written",
         WrittenAgain = "written again",
         Unwritten = "unwritten",
+        Acks = "acks",
     }
 
     pub enum Comparison {
@@ -109,6 +110,8 @@ pub enum Expected {
     /// `[2,3]` or `12..14`: runs of first and last, `[]` for nothing.
     Set(Vec<(u64, u64)>),
     Error(String),
+    /// `all`, as a value of `acks`.
+    All,
 }
 
 /// An `ask`: a question to the reader, with its answer.

@@ -3,6 +3,7 @@
 //! A script's `expect` lines are about the script as it is written, so a changed one has none.
 
 mod lead_in;
+mod range;
 
 use super::control::{Place, places};
 use super::replacement::{replace, without_line};
@@ -14,7 +15,7 @@ use highwater_protocol::Time;
 use highwater_words::texts;
 
 /// Several values of a setting, as in `orders min.insync.replicas=1,2,3`, or for the last word of
-/// an action, as in `pause broker 3 for 2s,4s`.
+/// an action, as in `pause broker 3 for 2s,4s`. `2s..4s` stands for the lengths from 2 s to 4 s.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
     /// The setting; `None` for an action.
@@ -37,7 +38,8 @@ pub fn choose(text: &str, choice: &str, lang: Lang) -> Result<Choice, String> {
     let list = Vec::from_iter(choice.split(',').map(str::trim)).join(",");
     let is_word = |it: &str| !it.is_empty() && !it.contains(char::is_whitespace);
     let (subject, values) = list.split_once('=').or(list.rsplit_once(' ')).unwrap_or_default();
-    let values = Vec::from_iter(values.trim().split(',').map(str::to_owned));
+    let listed = || Vec::from_iter(values.trim().split(',').map(str::to_owned));
+    let values = range::lengths(values.trim()).unwrap_or_else(listed);
     let setting = subject.split_once(' ').map(|(name, key)| (name, key.trim()));
     let is_setting = list.contains('=');
     let is_named = setting.is_some_and(|(_, key)| !is_setting || is_word(key));
@@ -110,6 +112,15 @@ pub fn press(
     checked(&actions.split(';').fold(set_end(text, end), add), actions, lang)
 }
 
+/// The script as far as an instant: it ends there, and has no later actions.
+pub fn until(text: &str, end: Time) -> String {
+    let (script, _) = parse(text);
+    let is_later = |it: &Statement| it.time().is_some_and(|time| time.micros > end.0);
+    let later = script.statements().filter(|(_, it)| is_later(it));
+    let mut cuts: Vec<_> = later.map(|(line, _)| without_line(text, line)).collect();
+    set_end(&replace(text, &mut cuts), end)
+}
+
 fn checked(changed: &str, change: &str, lang: Lang) -> Result<String, String> {
     let (script, _) = parse(changed);
     let expectations = script.statements().filter(|(_, it)| matches!(it, Statement::Expect(_)));
@@ -158,6 +169,7 @@ mod tests {
         for (choice, said) in [
             ("acks=1,all", "write a name, a setting and its values"),
             ("web acks=1", "write a name, a setting and its values"),
+            ("cluster replica.lag.time.max.ms=4s..2s", "write a name, a setting and its values"),
             ("web acks=1,,all", "write a name, a setting and its values"),
             ("crash broker 1,2", "no action with `crash broker`"),
             ("shop acks=1,all", "nothing called `shop`"),

@@ -1,8 +1,8 @@
 //! Which fact decided that an expectation did not come true.
 
 use super::{Check, error};
-use crate::ast::Measure;
-use highwater_protocol::{Event, FactId, NodeId, Time};
+use crate::ast::{Comparison, Expected, Measure};
+use highwater_protocol::{ErrorCode, Event, FactId, NodeId, Time};
 use highwater_sim::ledger::{Ledger, RecordRun};
 use highwater_sim::{Fact, PartitionHistory, TraceEvent};
 
@@ -26,8 +26,17 @@ impl Check<'_> {
                 first_record(|records| records.refusal)
             }
             Measure::Errors => {
-                self.fact(|own, fact| own == Some(fact.node) && error(fact).is_some())
+                let is_meant = |error: ErrorCode| match (&self.value, self.comparison) {
+                    (Expected::Error(name), Comparison::Include | Comparison::Exclude) => {
+                        error.name() == name
+                    }
+                    _ => true,
+                };
+                let own_error = |own, fact: &Fact| error(fact).filter(|_| own == Some(fact.node));
+                self.fact(|own, fact| own_error(own, fact).is_some_and(is_meant))
+                    .or_else(|| self.fact(|own, fact| own_error(own, fact).is_some()))
             }
+            Measure::Acks => None,
             Measure::Truncated => self.fact(|_, fact| {
                 let broker = self.broker.is_none_or(|broker| broker == fact.node);
                 matches!(fact.event, TraceEvent::Node(Event::Truncated { .. })) && broker

@@ -61,6 +61,7 @@ enum ResultKind {
     Set,
     Errors,
     Duration,
+    Acks,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -84,7 +85,7 @@ fn form(measure: Measure) -> MeasureForm {
     use Measure as M;
     let (about, needs_subject) = match measure {
         M::Position | M::Read => (Thing::Consumer, true),
-        M::Errors => (Thing::Producer, true),
+        M::Errors | M::Acks => (Thing::Producer, true),
         m if m.is_about_groups() => (Thing::Group, !m.counts_records_of_groups()),
         M::Leaders | M::UncleanElections | M::Truncated => (Thing::Topic, false),
         m if m.counts_records() => (Thing::Producer, false),
@@ -97,6 +98,7 @@ fn form(measure: Measure) -> MeasureForm {
         M::Isr | M::Elr | M::Replicas | M::Diverged => ResultKind::Set,
         M::Errors => ResultKind::Errors,
         M::Leaderless => ResultKind::Duration,
+        M::Acks => ResultKind::Acks,
         _ => ResultKind::Number,
     };
     let on = match measure {
@@ -131,6 +133,8 @@ impl ResultKind {
 
     fn accepts(self, value: &Expected) -> bool {
         match value {
+            _ if self == Self::Acks => matches!(value, Expected::Number(0 | 1) | Expected::All),
+            Expected::All => false,
             Expected::Number(_) => matches!(self, Self::Number | Self::Broker | Self::Set),
             // A high watermark or a log end of a broker may be unknown.
             Expected::None => self != Self::Duration,

@@ -99,6 +99,7 @@ fn expected(cursor: &mut Cursor) -> Parse<Spanned<Expected>> {
     cursor.read(Wanted::ExpectedValue, |word| {
         let error = |word: &str| word.chars().all(|c| c.is_ascii_uppercase() || c == '_');
         None.or_else(|| (word == "none").then_some(Expected::None))
+            .or_else(|| (word == "all").then_some(Expected::All))
             .or_else(|| whole(word).map(Expected::Number))
             .or_else(|| run(word).map(|run| Expected::Set(vec![run])))
             .or_else(|| Duration::parse(word).map(Expected::Duration))

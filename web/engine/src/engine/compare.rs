@@ -44,14 +44,8 @@ impl Compared {
 
     /// The chart, its colours taken from the page's tokens.
     pub fn draw(&self, width: u32, lang: Lang) -> Rc<str> {
-        let rows = self.comparison.rows.iter().map(|row| SchemeRow {
-            name: scheme_name(row.scheme, lang),
-            produced: row.figures.produced,
-            acknowledged: &row.figures.progress,
-            lost: row.figures.lost,
-            stalls: &row.figures.stalls,
-            latency: row.figures.latency_p50.zip(row.figures.latency_p99),
-        });
+        let rows = self.comparison.rows.iter();
+        let rows = rows.map(|row| SchemeRow::new(scheme_name(row.scheme, lang), &row.figures));
         let rows: Vec<SchemeRow<'_>> = rows.collect();
         let options =
             Options { width, language: lang, id: "schemes".to_owned(), ..Options::default() };

@@ -74,7 +74,7 @@ impl Canvas<'_> {
 
     fn card(&mut self, instant: &Instant, card: &Card, hint: &str, (rect, rows): (Rect, u8)) {
         let (left, room) = (rect.x + CARD_PADDING, rect.width - 2.0 * CARD_PADDING);
-        let has_menu = instant.flow.has_controls && card.node.is_some();
+        let has_menu = instant.flow.has_all_controls() && card.node.is_some();
         self.add(Layer::Boxes, rounded("f-box", rect, 12.0));
         self.name(&card.title, (left, rect.y + 21.0), room - if has_menu { SIGN } else { 0.0 });
         if has_menu {
@@ -212,7 +212,7 @@ impl Canvas<'_> {
     ) {
         let (x, y) = (rect.right() - SIGN - 2.0, middle(rect));
         let state = instant.state_mark(node);
-        let has_menu = instant.flow.has_controls && !hint.is_empty();
+        let has_menu = instant.flow.has_all_controls() && !hint.is_empty();
         let (look, ink) = match state {
             "down" => ("f-hollow f-bad", "f-bad"),
             "paused" => ("f-hollow f-warn", "f-warn"),

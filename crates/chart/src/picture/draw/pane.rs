@@ -85,7 +85,7 @@ impl Canvas<'_> {
         self.messages(placed, trips);
         self.labels(placed);
         if let Some(rect) =
-            self.point.filter(|_| instant.lost(None) > 0 && instant.flow.has_controls)
+            self.point.filter(|_| instant.lost(None) > 0 && instant.flow.has_all_controls())
         {
             self.target(instant, Node::Lost, rect, "");
         }

@@ -52,7 +52,7 @@ pub(super) fn roomiest(needs: &Needs, width: f64) -> Style {
     match needs.cards.len() {
         0 => Style::None,
         _ if width >= least && !needs.is_pair(width) => Style::Column,
-        ..=LINES_MAX if width < NARROW => Style::Lines,
+        ..=LINES_MAX if width < NARROW || needs.has_controls && needs.is_figure() => Style::Lines,
         _ => Style::Buttons,
     }
 }

@@ -14,6 +14,9 @@ use crate::program::commits;
 use highwater_protocol::{NodeId, order};
 use highwater_sim::Run;
 
+/// In a figure with chosen parts, so many brokers without a replica have a row. More share a card.
+const EMPTY_ROWS_MAX: usize = 3;
+
 pub struct Needs<'a> {
     pub has_caption: bool,
     pub(super) can_scroll: bool,
@@ -27,7 +30,7 @@ pub struct Needs<'a> {
     pub(super) logs: Vec<LogNeeds>,
     /// The log with the verdict's harm.
     pub(super) worst: usize,
-    /// Those with a replica, each with its rack. The ones that matter least are last.
+    /// Those with a row, each with its rack. The ones that matter least are last.
     pub(super) brokers: Vec<(Option<u16>, NodeId)>,
     /// The width of the longest name of a rack; 0 without racks.
     pub(super) rack_width: f64,
@@ -69,8 +72,8 @@ impl<'a> Needs<'a> {
             None => flow.logs.iter().map(|own| (own, run)).collect(),
         };
         let replicas = logs.iter().flat_map(|(own, run)| &own.history(run).replicas);
-        let mut brokers =
-            order::distinct(replicas.map(|own| (rack_of(run, own.broker), own.broker)));
+        let ids = replicas.map(|own| own.broker).chain(empty_rows(flow).iter().copied());
+        let mut brokers = order::distinct(ids.map(|id| (rack_of(run, id), id)));
         let leads =
             |id| flow.history(run).changes.iter().any(|own| own.2.registration.leader == Some(id));
         order::sort_by_key(&mut brokers, |(_, id)| (!leads(*id), !is_touched(run, *id)));
@@ -136,6 +139,12 @@ impl<'a> Needs<'a> {
     }
 }
 
+/// The brokers that have a row although they have no replica.
+fn empty_rows(flow: &ClusterPicture) -> &[NodeId] {
+    let others = &flow.cast.others;
+    if flow.parts.has(Part::Details) || others.len() > EMPTY_ROWS_MAX { &[] } else { others }
+}
+
 fn cards(flow: &ClusterPicture, run: &Run) -> Vec<CardNeeds> {
     let (cast, mut all) = (&flow.cast, Vec::new());
     let mut add = |is_shown: bool, role, buttons, lines| {
@@ -164,7 +173,7 @@ fn cards(flow: &ClusterPicture, run: &Run) -> Vec<CardNeeds> {
         flow.has_heartbeats() && voters.len() <= 1 && !is_touched(run, run.schedule().controller);
     let has_controller = has_controller && !is_beside;
     add(has_controller, Role::Controller, if voters.len() > 1 { chip_rows(&voters) } else { 0 }, 2);
-    add(!cast.others.is_empty() && has(Part::Details), Role::Others, 1, 0);
+    add(cast.others.len() > empty_rows(flow).len(), Role::Others, 1, 0);
     all
 }
 

@@ -176,6 +176,7 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
     let controls = match width {
         _ if !needs.has_controls => Controls::None,
         ..NARROW => Controls::Name,
+        _ if needs.is_figure() && !needs.is_collapsed => Controls::CrashAndMenu,
         760.0.. if !needs.is_collapsed => Controls::CrashAndMenu,
         _ => Controls::Menu,
     };

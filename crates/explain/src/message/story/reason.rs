@@ -1,6 +1,6 @@
 //! The reason of a harm, for line two and for a single event.
 
-use highwater_protocol::{NodeId, order};
+use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::waits::WaitKind;
@@ -43,6 +43,16 @@ impl StoryWriter<'_> {
     /// The reason of the part of a harm that a subject is about; `None` if it is no harm.
     pub fn reason_for_subject(&self, subject: &Subject) -> Option<String> {
         self.why.causes_for(subject).iter().find_map(|cause| self.reason_of(cause))
+    }
+
+    /// The reason of the wait that held a client up at an instant.
+    pub(crate) fn reason_at(&self, time: Time) -> Option<String> {
+        let is_then = |cause: &&RootCause| {
+            let mut phases = cause.wait.iter().flat_map(|wait| &wait.obstacle.phases);
+            phases.any(|it| (it.phase.from..it.phase.to).contains(&time))
+        };
+        let causes = self.diagnosis.harms.iter().flat_map(|harm| &harm.causes);
+        causes.filter(is_then).find_map(|cause| self.reason_of(cause))
     }
 
     /// Says how often a reason applied, or for how much of a loss.
