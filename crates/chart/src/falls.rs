@@ -15,7 +15,7 @@ pub(crate) fn of(partition: &PartitionHistory) -> Vec<Fall> {
         next.saturating_sub(1).max(1)..(next + 2).min(marks.len())
     });
     let fall = |index: usize| {
-        let ((_, from), (time, to)) = (marks.get(index - 1), marks.get(index));
+        let ((reached, from), (time, to)) = (marks.get(index - 1), marks.get(index));
         let past = partition.changes_until(time);
         let leader = past.iter().rev().find_map(|own| own.2.registration.leader)?;
         let leads = |index: usize| past[index].2.registration.leader == Some(leader);
@@ -25,7 +25,11 @@ pub(crate) fn of(partition: &PartitionHistory) -> Vec<Fall> {
         });
         let (replica, term) = (partition.replica(leader)?, past[election.unwrap_or(0)].0..time);
         let mut states = replica.states.iter().filter(|own| term.contains(&own.0));
-        let cause = if replica.log_end_offset.at(time) >= Some(from) {
+        let mut since = replica.states.iter().filter(|own| (reached..time).contains(&own.0));
+        let has_records = replica.log_end_offset.at(time) >= Some(from);
+        let cause = if has_records && since.any(|own| own.1.process == Process::Down) {
+            FallCause::Checkpoint
+        } else if has_records {
             FallCause::EarlierMark
         } else if states.any(|own| own.1.process == Process::Down) {
             FallCause::Restart

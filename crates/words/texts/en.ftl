@@ -3728,6 +3728,9 @@ chart-refuses-writes = below the minimum: refuses acks=all
 chart-falls-unaware = falls to { $offset }, the last that { $broker } knew as follower
     .short = falls: the new leader knew less
 # $offset, $broker
+chart-falls-checkpoint = falls to { $offset }, the last that { $broker } knew after its restart
+    .short = falls: the leader restarted
+# $offset, $broker
 chart-falls-shorter = falls to { $offset }: { $broker } leads, and lacks the rest
     .short = falls: the leader lacks records
 # $offset, $broker
@@ -6414,10 +6417,11 @@ sandbox-done = Done
 sandbox-open-run = Open that run
 sandbox-open = Open this run in the playground
 sandbox-copied = Copied
-sandbox-stop = Shut down
 sandbox-cut = Cut off
 sandbox-cut-help = from the other brokers
-sandbox-slow-help = each message takes 1 s
+sandbox-slow-help = 1 s to the other brokers
+sandbox-isr-became = The ISR became [{ $ids }].
+sandbox-tap = Tap a broker's name to make it fail.
 sandbox-heal = Repair its links
 sandbox-restarted = The cluster started again, because { $key } can't change while it runs.
 sandbox-too-long = The cluster had run for a long time, so it started again.

@@ -86,6 +86,8 @@ pub enum FallCause {
     ShorterLog,
     /// It has the records, and knew only an earlier high watermark.
     EarlierMark,
+    /// The same, because it restarted and took the high watermark from its disk.
+    Checkpoint,
 }
 
 impl From<OfLog> for Statement {
@@ -163,6 +165,7 @@ impl Fall {
             FallCause::UncleanElection => with.chart.falls_unclean_wordings(offset, broker),
             FallCause::Restart => with.chart.falls_restarted_wordings(offset, broker),
             FallCause::ShorterLog => with.chart.falls_shorter_wordings(offset, broker),
+            FallCause::Checkpoint => with.chart.falls_checkpoint_wordings(offset, broker),
             FallCause::EarlierMark => with.chart.falls_unaware_wordings(offset, broker),
         }
     }

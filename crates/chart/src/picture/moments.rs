@@ -319,13 +319,13 @@ impl Teller<'_> {
         let stays =
             |fall: &Fall| self.own.high_watermark.at(fall.time + TOGETHER) < Some(fall.from);
         let all = crate::falls::of(self.own).into_iter().filter(|_| !self.cast.is_whole);
-        all.filter(move |fall| fall.cause == FallCause::EarlierMark && stays(fall)).map(|fall| {
-            Moment {
-                time: fall.time,
-                gravity: Gravity::Change,
-                part: Part::Details,
-                text: self.words.mark_fell(&count(fall.to)),
-            }
+        let all =
+            all.filter(|it| matches!(it.cause, FallCause::EarlierMark | FallCause::Checkpoint));
+        all.filter(stays).map(|fall| Moment {
+            time: fall.time,
+            gravity: Gravity::Change,
+            part: Part::Details,
+            text: self.words.mark_fell(&count(fall.to)),
         })
     }
 

@@ -203,13 +203,22 @@ fn fell(case: Case, Fall { time, from, to, leader, cause }: Fall) -> bool {
         downs.any(|it| case.at(it.0).leader() == Some(leader))
             || election(then, leader)[0].process(leader) == Process::Down
     };
+    let has_followed = || {
+        let mut leaders = case.own.changes_until(time).iter().map(|it| it.2.registration.leader);
+        leaders.any(|other| other.is_some_and(|id| id != leader))
+    };
+    let has_restarted = || {
+        let states = &case.run.history().broker(leader).unwrap().states;
+        states.iter().any(|it| it.1 == Process::Down && it.0 < time)
+    };
     (before.last_mark(), then.last_mark()) == (from, to)
         && to < from
         && match cause {
             FallCause::UncleanElection => then.end(leader) < from && was_out(),
             FallCause::Restart => then.end(leader) < from && was_down(),
             FallCause::ShorterLog => then.end(leader) < from,
-            FallCause::EarlierMark => then.end(leader) >= from,
+            FallCause::EarlierMark => then.end(leader) >= from && has_followed(),
+            FallCause::Checkpoint => then.end(leader) >= from && has_restarted(),
         }
 }
 
