@@ -33,7 +33,7 @@ const pictures = (figure) =>
 test("a sandbox ticks a task off, with its reason and a link to that run", async ({ page, site }) => {
   const sandbox = await open(page, site);
   await find.hint(sandbox).click();
-  await sandbox.getByText("Crash the leader.").waitFor();
+  await sandbox.getByText("Crash the leader.", { exact: true }).waitFor();
   await find.named(sandbox, "Crash: broker 1").press("Enter");
   const done = sandbox.locator("li.done");
   await done.getByText("broker 2 was the next eligible replica").waitFor();

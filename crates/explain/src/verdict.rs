@@ -216,7 +216,16 @@ impl<'a> Verdict<'a> {
         }
         // An error is explained by what held its client up.
         let of_error = subject.what.error().and_then(|_| self.writer().reason_at(subject.time));
-        of_error.or_else(|| Some(self.sentences.main_reason(self.why(), &self.why().tell(subject))))
+        let of_subject = || self.sentences.main_reason(self.why(), &self.why().tell(subject));
+        let reason = of_error.unwrap_or_else(of_subject);
+        let is_about_isr = matches!(expectation.measure, Measure::Isr | Measure::IsrSize);
+        Some(match subject.what.new_isr().filter(|_| is_about_isr) {
+            Some(isr) => {
+                let ids = Vec::from_iter(isr.iter().map(ToString::to_string)).join(",");
+                join(&reason, &highwater_words::sandbox(self.sentences.lang()).isr_became(&ids))
+            }
+            None => reason,
+        })
     }
 
     fn subject_of(&self, expectation: &Expectation, fact: Option<FactId>) -> Option<&why::Subject> {

@@ -90,9 +90,9 @@ pub struct Report {
     /// about writes and reads, and what is left open.
     pub verdict: Vec<String>,
     /// `good` if data, writes and reads were well; `bad` if acknowledged records were lost, a group
-    /// skipped records, inputs are missing from an output, or records are visible without a commit;
-    /// `fair` for other harm; `neutral` if there was none, but the run doesn't show that all is
-    /// well.
+    /// or a consumer skipped records, replicas diverged, inputs are missing from an output, or
+    /// records are visible without a commit; `fair` for other harm; `neutral` if there was none,
+    /// but the run doesn't show that all is well.
     #[serde(with = "ToneWord")]
     pub tone: Tone,
     /// The verdict on `data`, `writes` and `reads`, each with its `tone` and `text`.

@@ -36,6 +36,7 @@ pub enum Observed {
     /// Kafka's errors, ascending by number.
     Errors(Vec<ErrorCode>),
     /// The producer has `acks=all`.
+    #[doc(hidden)]
     All,
 }
 

@@ -53,8 +53,7 @@ export class Control {
   /** @type {Options | Length | undefined} */
   #values;
   #clock = { time: 0, end: 0, isPlaying: false };
-  /** @type {IntersectionObserver | undefined} */
-  #watcher;
+  #isWatched = false;
   #again = Object.assign(make("button", ""), { id: "again", disabled: true, onclick: () => this.#startAgain() });
   #said = Object.assign(make("p", ""), { id: "said", role: "status" });
 
@@ -108,7 +107,9 @@ export class Control {
 
   /** Plays once, when most of the figure is in view, unless the reader has begun by then. */
   playWhenSeen() {
-    this.#watcher ??= whenSeen(this.#figure, () => {
+    if (this.#isWatched) return;
+    this.#isWatched = true;
+    whenSeen(this.#figure, () => {
       if (this.#clock.time === this.#start?.time) this.#figure.play();
     });
   }

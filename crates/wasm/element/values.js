@@ -68,7 +68,7 @@ export class Length {
   }
 
   #show() {
-    // One unit for most steps is easier to follow: 2.5 s, and not 2500 ms.
+    // One unit for most steps is easier to follow: 0.5 s, and not 500 ms.
     const value = this.#values[this.index]?.replace(/^(\d+00)ms$/, (_, millis) => `${millis / 1e3}s`);
     this.#shown.textContent = this.#input.ariaValueText = value?.replace(/(?<=\d)(?=[a-z]+$)/, " ") ?? "";
   }

@@ -1193,7 +1193,7 @@ export interface Replica {
 export interface Report {
   /** The worst news and what happened to the data; then the causes in order of time, the rest about writes and reads, and what is left open. */
   verdict: string[];
-  /** `good` if data, writes and reads were well; `bad` if acknowledged records were lost, a group skipped records, inputs are missing from an output, or records are visible without a commit; `fair` for other harm; `neutral` if there was none, but the run doesn't show that all is well. */
+  /** `good` if data, writes and reads were well; `bad` if acknowledged records were lost, a group or a consumer skipped records, replicas diverged, inputs are missing from an output, or records are visible without a commit; `fair` for other harm; `neutral` if there was none, but the run doesn't show that all is well. */
   tone: Tone;
   /** The verdict on `data`, `writes` and `reads`, each with its `tone` and `text`. */
   parts: Parts;

@@ -208,7 +208,7 @@ const WORDS: [(&str, &str); 22] = [
     ("partition", "partition"),
     ("group", ""),
     ("epoch", ""),
-    ("fenced", ""),
+    ("fenced", "heartbeat"),
     ("coordinator", ""),
 ];
 

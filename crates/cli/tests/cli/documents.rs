@@ -7,6 +7,9 @@
 use crate::generated::renewed;
 use crate::tool::root;
 use expect_test::expect_file;
+use highwater_lesson::sandbox::Sandbox;
+use highwater_protocol::Time;
+use highwater_scenario::Lang;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -193,7 +196,13 @@ fn scripts_hold() {
         for Block { info, text: script } in blocks(&text) {
             let Some(name) = info.strip_prefix("hw") else { continue };
             let is_called = !name.is_empty() && text.contains(&format!("$ highwater run{name}"));
-            if script.contains("\nexpect ") && !is_called {
+            let after = text.split_once(script).map_or("", |(_, after)| after);
+            if let Some(rest) = after.strip_prefix("```\n\n```html\n<high-water sandbox=\"") {
+                // Its goals are for the reader to reach.
+                let settings = rest.split('"').next().unwrap_or_default();
+                let sandbox = Sandbox::new(script, settings, Time::ZERO, Lang::En);
+                assert_eq!(sandbox.and_then(Sandbox::check), Ok(()), "{}", path.display());
+            } else if script.contains("\nexpect ") && !is_called {
                 let done = crate::tool::highwater("run -", script);
                 assert_eq!(done.status, 0, "{}:{name}\n{}", path.display(), done.stdout);
                 checked += 1;

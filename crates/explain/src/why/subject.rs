@@ -168,6 +168,17 @@ impl What {
         }
     }
 
+    /// The ISR afterwards, if that changed.
+    pub(crate) fn new_isr(&self) -> Option<&[NodeId]> {
+        match self {
+            What::IsrShrunk { isr, .. } | What::IsrExpanded { isr, .. } => Some(&isr.1),
+            What::Elected { isr, .. }
+            | What::LeaderLost { isr, .. }
+            | What::Reassigned { isr, .. } => Some(&isr.as_ref()?.1),
+            _ => None,
+        }
+    }
+
     /// The error that Kafka answered with, if it is about one.
     pub fn error(&self) -> Option<ErrorCode> {
         match *self {

@@ -44,7 +44,7 @@ pub(super) fn offered(
         Process::Paused => vec![crash, of_broker("resume", page.menu_resume, ""), power_loss],
         _ => vec![
             crash,
-            of_broker("stop", words.stop, page.do_stop_help),
+            of_broker("stop", page.menu_stop, page.do_stop_help),
             of_broker("pause", page.menu_pause, page.do_pause_help),
             power_loss,
         ],
@@ -52,7 +52,7 @@ pub(super) fn offered(
     if has_troubled_links {
         all.push(of_links("heal", "", words.heal, ""));
     } else if process != Process::Down {
-        all.push(of_links("slow", " latency=1s", page.menu_slow_down, words.slow_help));
+        all.push(of_links("slow", " brokers latency=1s", page.menu_slow_down, words.slow_help));
         all.push(of_links("cut", " brokers", words.cut, words.cut_help));
     }
     all

@@ -74,7 +74,7 @@ impl Task {
         self.holds_since = None;
     }
 
-    /// Whether the task is still open, and its goals have held for long enough in a run of `script`.
+    /// Whether the task is still open, and its goals have held long enough in a run of `script`.
     pub(super) fn has_held(&mut self, script: &str, run: &Run, outcome: &Outcome) -> bool {
         if self.proof.is_some() {
             return false;

@@ -45,10 +45,10 @@ fn done(sandbox: &Sandbox) -> Vec<usize> {
 
 /// Each hint, and other ways. The last task of each row is the one whose reason is given.
 const WAYS: [(&str, &[usize], &str); 9] = [
-    ("Crash 3, 15s", &[1], "so the session of broker 3 ended"),
-    ("Shut down 3, 6s", &[1], "Broker 3 began to shut down"),
-    ("Crash 3, Crash 2, 18s", &[2], "Only 1 replica was in sync"),
-    ("min=3, Shut down 3, 8s", &[2], "needs all of them for min.insync.replicas (3)"),
+    ("Crash 3, 15s", &[1], "at 2.746 s. The ISR became [1,2]."),
+    ("Stop 3, 6s", &[1], "Broker 3 began to shut down"),
+    ("Crash 3, Crash 2, 18s", &[2], "in sync, fewer than min.insync.replicas (2)."),
+    ("min=3, Stop 3, 8s", &[2], "needs all of them for min.insync.replicas (3)"),
     ("Crash 1, 15s", &[1, 3], "broker 2 was the next eligible replica"),
     ("acks=1, 2s, Cut off 1, 3s, Crash 1, 25s", &[1, 4], "acks=1"),
     (
@@ -113,7 +113,14 @@ fn the_link_of_a_sandbox_gives_the_run_that_it_shows() {
 fn no_task_is_done_by_waiting_or_by_safe_settings() {
     let mut sandbox = of_article();
     play(&mut sandbox, "60s, min=3, 10s, unclean=true, 10s, acks=1, 10s");
-    assert_eq!(done(&sandbox), []);
+    assert_eq!(done(&sandbox), [0; 0]);
+}
+
+#[test]
+fn a_slow_broker_keeps_its_session_and_its_place_in_the_isr() {
+    let mut sandbox = of_article();
+    play(&mut sandbox, "Slow down 3, 60s");
+    assert_eq!(sandbox.run().partitions().next().unwrap().partition_epoch, 0);
 }
 
 #[test]
@@ -155,7 +162,7 @@ fn a_busy_script_starts_again_at_the_limit_of_events() {
 
 #[test]
 fn a_comment_names_a_task_and_a_goal_without_one_names_itself() {
-    let goals = "# Lose one\n# Try acks=1.\n# Be quick.\nexpect records lost > 0\nexpect lost < 9\n\n\
+    let goals = "# Lose one\n# Try acks=1.\n# Be quick.\nexpect lost > 0\nexpect lost < 9\n\n\
                  expect leader of orders/0 = 3\nexpect acks of web = 1\n";
     let tasks = own(goals, "").unwrap().tasks;
     assert_eq!(

@@ -66,6 +66,7 @@ highwater_words::words! {
         Written = "written",
         WrittenAgain = "written again",
         Unwritten = "unwritten",
+        #[doc(hidden)]
         Acks = "acks",
     }
 
@@ -111,6 +112,7 @@ pub enum Expected {
     Set(Vec<(u64, u64)>),
     Error(String),
     /// `all`, as a value of `acks`.
+    #[doc(hidden)]
     All,
 }
 

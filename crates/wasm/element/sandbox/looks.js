@@ -24,6 +24,7 @@ looks.replaceSync(`
 .sandbox small{color:var(--c-muted);font-size:13px;line-height:18px}
 
 #status{grid-area:status;min-height:20px;margin:4px 0;color:var(--c-muted);font-size:13px}
+#status:empty::before{content:attr(data-idle)}
 
 #tasks{grid-area:tasks;margin:4px 0 12px}
 #tasks ul{margin:4px 0 8px;padding:0;list-style:none}

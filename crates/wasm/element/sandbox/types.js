@@ -4,7 +4,7 @@
  * @typedef {{ broker: number, is_menu: boolean, name: string, rect: number[] }} Button
  * @typedef {{ cluster: string, charts: string, height: number, buttons: Button[], present: number, time: number }} Picture
  * @typedef {{ title: string, hint: string, reason: string | null, link: string | null }} Task
- * @typedef {Record<"tasks" | "hint" | "done" | "open" | "open_run" | "copy" | "copied" | "again" | "play" | "pause", string>} Words
+ * @typedef {Record<"tasks" | "hint" | "done" | "open" | "open_run" | "tap" | "copy" | "copied" | "again" | "play" | "pause", string>} Words
  * @typedef {object} Cluster
  * @property {(length: number) => string | undefined} advance Returns a notice.
  * @property {(width: number, leastHeight: number) => Picture} draw

@@ -49,6 +49,8 @@ pub fn reference(script: &Script, words: &str, lang: Lang) -> Vec<Section> {
     };
     let all = editor::reference(script.lines_read(), lang).into_iter().filter_map(section);
     let (mut named, others): (Vec<_>, _) = all.partition(|it| it.entries[0][0] == words);
+    // A setting, which has values, comes before the measure of the same name.
+    highwater_protocol::order::sort_by_key(&mut named, |it| it.entries[0][2].is_empty());
     named.extend(others);
     named
 }

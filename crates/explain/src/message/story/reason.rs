@@ -52,7 +52,11 @@ impl StoryWriter<'_> {
             phases.any(|it| (it.phase.from..it.phase.to).contains(&time))
         };
         let causes = self.diagnosis.harms.iter().flat_map(|harm| &harm.causes);
-        causes.filter(is_then).find_map(|cause| self.reason_of(cause))
+        causes.filter(is_then).cloned().find_map(|mut cause| {
+            // How the wait ended says nothing about that instant.
+            cause.wait.as_mut()?.end = None;
+            self.reason_of(&cause)
+        })
     }
 
     /// Says how often a reason applied, or for how much of a loss.

@@ -27,7 +27,7 @@ mod tests {
         let all = lengths("0s..4s").unwrap();
         assert_eq!((all.len(), &*all[0], &*all[1], &*all[20]), (21, "0s", "200ms", "4s"));
         let all = lengths("2500ms..30s").unwrap();
-        assert_eq!((all.len(), &*all[0], &*all[1], &*all[28]), (29, "2500ms", "3s", "30s"));
+        assert_eq!((all.len(), &*all[0], &*all[1], &*all[28]), (29, "2.5s", "3s", "30s"));
     }
 
     #[test]
