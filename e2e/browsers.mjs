@@ -146,6 +146,16 @@ const tests = {
     assert.equal(await browser.evaluate(`${figure}.offsetHeight`), height);
   },
 
+  async "the article's sandbox ticks a task off after a fault from a broker's menu"() {
+    await browser.go(`${site.url}learn.html`);
+    await browser.evaluate('document.querySelector("[sandbox]").scrollIntoView()');
+    const part = (selector) => `document.querySelector("[sandbox]").shadowRoot.querySelector("${selector}")`;
+    await until("the sandbox", () => browser.evaluate(`Boolean(${part("#buttons [aria-haspopup]")})`));
+    await browser.evaluate(`${part("#buttons [aria-haspopup]")}.click()`);
+    await browser.evaluate(`${part("#menu:popover-open button")}.click()`);
+    assert.match(await until("the task", () => browser.evaluate(`${part("li.done")}?.textContent`)), /Broker 1 crashed/);
+  },
+
   async "the single file opens from disk, a broker crashes, and it is saved again"() {
     const folder = mkdtempSync(join(tmpdir(), "highwater-"));
     try {

@@ -97,8 +97,8 @@ test("figures and text are accessible, in light and dark", async ({ page, url })
 
 test("the playground leads to the documents beside it", async ({ page, url }) => {
   await open(page, url);
+  await use(page, ui.docs).hover();
   const link = page.locator(ui.docs).first();
-  await link.hover();
   assert.equal(await link.getAttribute("href"), "docs/manual.html");
 });
 
