@@ -2431,8 +2431,8 @@ chart-held-nodes = 等待 { $brokers }
 chart-held-session = 等待 { $brokers } 的会话超时
     .short = 等待会话超时
     .shorter = 会话
-chart-held-cut-leader = leader 被隔离
-    .short = 被隔离
+chart-held-cut-leader = leader 链路中断
+    .short = 链路中断
 chart-held-leader = 没有可用的 leader
     .short = 无 leader
 chart-refuses-writes = 低于下限：拒绝 acks=all
@@ -2452,8 +2452,8 @@ chart-commits-late = 提交有延迟
 chart-commits-wait = 提交要等 { $brokers }
     .short = 提交在等待
 chart-cut-leader = leader，与 follower 的链路中断
-    .short = leader，被隔离
-    .shorter = 被隔离
+    .short = leader，链路中断
+    .shorter = 链路中断
 chart-nothing-commits = 提交停滞
 chart-not-preferred = { $broker }，非首选
 chart-some-of-them = 部分：{ $state }
@@ -3107,7 +3107,7 @@ flow-newer = 更新的消息，偏移量相同
 flow-alone-and-under-way = { $alone } 条仅在此处，{ $sent } 条正在复制
 flow-on-their-way = { $count } 条正在复制
 flow-isolated = 与 follower 的链路中断
-    .short = 被隔离
+    .short = 链路中断
 flow-copies-from = 从 { $broker } 复制
 
 ## Examples

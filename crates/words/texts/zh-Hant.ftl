@@ -2431,8 +2431,8 @@ chart-held-nodes = 等待 { $brokers }
 chart-held-session = 等待 { $brokers } 的 session 逾時
     .short = 等待 session 逾時
     .shorter = session
-chart-held-cut-leader = leader 被隔離
-    .short = 被隔離
+chart-held-cut-leader = leader 鏈路中斷
+    .short = 鏈路中斷
 chart-held-leader = 沒有可用的 leader
     .short = 無 leader
 chart-refuses-writes = 低於下限：拒絕 acks=all
@@ -2452,8 +2452,8 @@ chart-commits-late = 提交有延遲
 chart-commits-wait = 提交要等 { $brokers }
     .short = 提交在等待
 chart-cut-leader = leader，與 follower 的鏈路中斷
-    .short = leader，被隔離
-    .shorter = 被隔離
+    .short = leader，鏈路中斷
+    .shorter = 鏈路中斷
 chart-nothing-commits = 提交停滯
 chart-not-preferred = { $broker }，非首選
 chart-some-of-them = 部分：{ $state }
@@ -3107,7 +3107,7 @@ flow-newer = 較新的訊息，offset 相同
 flow-alone-and-under-way = { $alone } 筆僅在此處，{ $sent } 筆正在複製
 flow-on-their-way = { $count } 筆正在複製
 flow-isolated = 與 follower 的鏈路中斷
-    .short = 被隔離
+    .short = 鏈路中斷
 flow-copies-from = 從 { $broker } 複製
 
 ## Examples
