@@ -4,6 +4,7 @@
 use crate::assessment::{Assessment, Conclusion, Part};
 use crate::causes::{Causes, Inquiry, Kind};
 use crate::headline::Headline;
+use crate::message::figures::list;
 use crate::message::story::{Story, StoryWriter};
 use crate::message::{Sentences, headline, join};
 use crate::why::{self, Explanation, What, Why};
@@ -218,12 +219,10 @@ impl<'a> Verdict<'a> {
         let of_error = subject.what.error().and_then(|_| self.writer().reason_at(subject.time));
         let of_subject = || self.sentences.main_reason(self.why(), &self.why().tell(subject));
         let reason = of_error.unwrap_or_else(of_subject);
+        let words = highwater_words::sandbox(self.sentences.lang());
         let is_about_isr = matches!(expectation.measure, Measure::Isr | Measure::IsrSize);
         Some(match subject.what.new_isr().filter(|_| is_about_isr) {
-            Some(isr) => {
-                let ids = Vec::from_iter(isr.iter().map(ToString::to_string)).join(",");
-                join(&reason, &highwater_words::sandbox(self.sentences.lang()).isr_became(&ids))
-            }
+            Some(isr) => join(&reason, &words.isr_became(&list(isr))),
             None => reason,
         })
     }

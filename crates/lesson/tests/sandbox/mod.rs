@@ -45,7 +45,7 @@ fn done(sandbox: &Sandbox) -> Vec<usize> {
 
 /// Each hint, and other ways. The last task of each row is the one whose reason is given.
 const WAYS: [(&str, &[usize], &str); 9] = [
-    ("Crash 3, 15s", &[1], "at 2.746 s. The ISR became [1,2]."),
+    ("Crash 3, 15s", &[1], "at 2.746 s. The ISR became [1, 2]."),
     ("Stop 3, 6s", &[1], "Broker 3 began to shut down"),
     ("Crash 3, Crash 2, 18s", &[2], "in sync, fewer than min.insync.replicas (2)."),
     ("min=3, Stop 3, 8s", &[2], "needs all of them for min.insync.replicas (3)"),
