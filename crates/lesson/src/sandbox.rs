@@ -56,7 +56,7 @@ impl Round {
     fn is_over(&self) -> bool {
         let now = self.run.now();
         let is_full = self.run.is_cut_short() || self.clicks >= CLICKS_MAX;
-        is_full || now >= END || now.since(self.last_click) >= IDLE
+        is_full || now >= self.run.schedule().end || now.since(self.last_click) >= IDLE
     }
 
     /// The next instant at which a click can happen.

@@ -153,6 +153,13 @@ fn a_sandbox_starts_again_before_it_grows_large() {
 }
 
 #[test]
+fn a_run_that_ends_early_starts_again() {
+    let mut sandbox = own("run 9s before kafka 4.0\n", "").unwrap();
+    sandbox.advance(Micros::from_secs(400));
+    assert_eq!(sandbox.run().now(), Time::ZERO);
+}
+
+#[test]
 fn a_busy_script_starts_again_at_the_limit_of_events() {
     let script = CLUSTER.replace("1/s", "2000/s linger.ms=0");
     let mut sandbox = Sandbox::new(&script, "", Time::ZERO, Lang::En).unwrap();
