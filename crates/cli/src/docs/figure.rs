@@ -21,6 +21,9 @@ impl Element {
 
     /// Whether `at` is where the figure begins to play.
     fn plays(&self, text: &str) -> bool {
+        if self.has_any(&["from"]) {
+            return self.has_any(&["button"]);
+        }
         let choice = self.get("slider").and_then(|choice| choose(text, choice, Lang::En).ok());
         let is_lead_in = choice.zip(self.time("at")).is_some_and(|(it, at)| it.is_lead_in(at));
         is_lead_in || !self.is_plain() && self.has_any(&["button", "autoplay"])
@@ -122,4 +125,19 @@ fn ran(script: &str) -> (Plan, Run) {
     let mut run = Run::recording(plan.schedule.clone(), Recording::default());
     run.finish();
     (plan, run)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_figure_that_plays_up_to_its_instant_is_drawn_there() {
+        let script = "topic t replicas=[1,2]\nproducer web rate=1/s\nat 9s crash broker 1\nrun 30s";
+        let plays = |more: &str| {
+            Element::new(&format!("<high-water at=5s slider='web acks=1,all' {more}>"))
+                .plays(script)
+        };
+        assert_eq!(["", "from=1s", "from=1s autoplay"].map(plays), [true, false, false]);
+    }
 }
