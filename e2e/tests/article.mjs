@@ -156,6 +156,18 @@ test("a figure plays once when it comes into view, and rests at its point", asyn
   assert.deepEqual(await page.evaluate(() => globalThis.times), []);
 });
 
+test("a figure in a hidden frame plays once the frame is shown", async ({ page, site }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const element = '<high-water parts="isr" from="1s" at="50s"><pre hidden>topic orders replicas=[1]\nrun 60s</pre></high-water>';
+  const head = '<!doctype html><link rel="icon" href="data:,">';
+  const inner = site.put("inner.html", `${head}<script type="module" src="high-water.js"></script>${element}`);
+  await page.goto(site.put("outer.html", `${head}<iframe hidden width="700" height="600" src="${inner}"></iframe>`));
+  const frame = page.frames()[1];
+  await frame.evaluate(() => document.querySelector("high-water").load());
+  await page.locator("iframe").evaluate((element) => (element.hidden = false));
+  await find.pause(frame.locator("#controls")).waitFor();
+});
+
 test("with reduced motion, a figure shows its point at once", async ({ page, url }) => {
   await page.goto(`${url}learn.html`);
   const election = await figure(page, "an-election");

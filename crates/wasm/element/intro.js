@@ -9,7 +9,8 @@ const MOSTLY = 0.8;
  * @param {() => void} then
  */
 export function whenSeen(element, then) {
-  const threshold = MOSTLY * Math.min(innerHeight / element.getBoundingClientRect().height, 1);
+  // In a hidden frame, both heights are 0.
+  const threshold = MOSTLY * Math.min(innerHeight / element.getBoundingClientRect().height || 1, 1);
   const watcher = new IntersectionObserver(
     (seen) => {
       if (seen.every(({ intersectionRatio }) => intersectionRatio < threshold)) return;
