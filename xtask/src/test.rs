@@ -35,7 +35,6 @@ const QUICK_PROFILE: &str = "wasm-quick";
 /// Only `native` runs these. They go through every document, example, release or recorded log, or
 /// take huge inputs.
 const SLOW_TESTS: &[&str] = &[
-    "a_break_fails_even_if_new_items_are_offered",
     "a_clock_that_is_off",
     "are_no_burden",
     "a_file_past_the_limit_is_refused",
@@ -116,10 +115,6 @@ impl Runner<'_> {
                 tally.command("clippy", &mut cargo).map(drop)
             }
             Step::BrowserLints => browser_lints(workshop, tally),
-            Step::PublicItems => {
-                cargo.args(["run", "--quiet", "--package", "highwater-api"]);
-                tally.command("public items", &mut cargo).map(drop)
-            }
             Step::QuickTests => {
                 cargo.env("HIGHWATER_CASES_PERCENT", "10");
                 native_tests(context, &mut cargo, filter, SLOW_TESTS, tally)

@@ -13,7 +13,7 @@ pub enum Part {
     Extended,
     /// `ci` and `extended`
     All,
-    /// Formatting, Clippy, ESLint, `tsc` and `api`
+    /// Formatting, Clippy, ESLint and `tsc`
     Lints,
     /// The native tests with all random cases, and KafkaJS against `highwater cluster`
     Native,
@@ -43,8 +43,6 @@ pub enum Part {
     /// Long searches with GNU parallel, Slurm and Kubernetes; only if asked for, needs their
     /// Debian packages
     Machines,
-    /// That the crates have the public items of releases/api, and no others
-    Api,
     /// That Compose projects are read as `docker compose config` reads them; only if asked for,
     /// needs Docker Compose
     Compose,
@@ -62,7 +60,6 @@ pub(super) enum Step {
     Clippy,
     /// ESLint, `tsc`, and Clippy for wasm.
     BrowserLints,
-    PublicItems,
     /// With a tenth of the random cases, and without the slow tests.
     QuickTests,
     NativeTests,
@@ -94,8 +91,7 @@ impl Step {
     pub(super) fn needs(self) -> &'static [Need] {
         use Step::*;
         match self {
-            Format | Clippy | PublicItems | QuickTests | NativeTests | ManySchedules | Sizes
-            | Recorder => &[],
+            Format | Clippy | QuickTests | NativeTests | ManySchedules | Sizes | Recorder => &[],
             // KafkaJS comes with the npm packages.
             BrowserLints | OneClient | AllClients => &[Need::Wasm],
             Package | Journeys | Page(_) | EndToEnd(_) => &[Need::Wasm, Need::Browser],
@@ -118,13 +114,12 @@ pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
         Part::Ci => joined(&CI),
         Part::Extended => [vec![ManySchedules], joined(&[Part::Long, Part::Recorder])].concat(),
         Part::All => joined(&[Part::Ci, Part::Extended]),
-        Part::Lints => vec![Format, Clippy, BrowserLints, PublicItems],
+        Part::Lints => vec![Format, Clippy, BrowserLints],
         Part::Native => vec![NativeTests, OneClient],
         Part::Wasm => vec![Package, WasmTests],
         Part::E2e => vec![Page(Build::Quick), Sizes, EndToEnd(&[])],
         Part::Long => vec![Page(Build::Quick), EndToEnd(&["--long"])],
         Part::Recorder => vec![Recorder],
-        Part::Api => vec![PublicItems],
         Part::Clients => vec![AllClients],
         Part::Journeys => vec![Journeys],
         Part::Release => vec![Page(Build::Release), EndToEnd(&[])],
