@@ -39,3 +39,16 @@ fn problems_are_told() {
     }
     expect_file![path].assert_eq(&(updated.trim_end().to_owned() + "\n"));
 }
+
+/// Trunk refuses to start if a path to watch or to ignore is missing.
+#[test]
+fn trunk_watches_only_what_a_fresh_clone_has() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let (_, rest) = include_str!("../../Trunk.toml").split_once("[watch]").expect("it watches");
+    let (section, _) = rest.split_once("\n\n").expect("the section ends");
+    let ignored = include_str!("../../.gitignore");
+    for path in section.split('"').skip(1).step_by(2) {
+        assert!(root.join(path).exists(), "{path}");
+        assert!(!ignored.lines().any(|line| line.trim_matches('/') == path), "{path}");
+    }
+}
