@@ -163,6 +163,13 @@ test("dark, by the system or by choice", async ({ page, url }) => {
   assert.equal(await background(), dark);
 });
 
+test("a browser without light-dark() has the same colours", async ({ page, url }) => {
+  await open(page, url);
+  const styles = await page.evaluate(() => Array.from(document.querySelectorAll("style"), (style) => style.textContent).join());
+  assert.match(styles, /--hw-panel:/);
+  assert.doesNotMatch(styles, /light-dark\(/);
+});
+
 test("in Chinese, simplified and traditional", async ({ page, url }) => {
   await openExample(page, url, "article-example");
   for (const [tag, words] of [["zh-Hans", "已确认的消息没有丢失。"], ["zh-Hant", "已確認的訊息沒有遺失。"]]) {
