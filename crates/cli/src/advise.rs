@@ -36,13 +36,7 @@ pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
     let writer = AdviceWriter { schedule: run.schedule(), history: run.history(), lang };
     let advice = advisor.advice();
     if options.json {
-        let mut quoted = advice.to_vec();
-        for trial in
-            quoted.iter_mut().flat_map(|advice| advice.singles.iter_mut().chain(&mut advice.pairs))
-        {
-            trial.script = mask(&trial.script).into_owned();
-        }
-        json::write(&AdviceReport::new(&quoted, &writer), out)?;
+        json::write(&AdviceReport::new(advice, &writer), out)?;
         return Ok(true);
     }
     let summary = advisor.summary(&writer);

@@ -7,6 +7,7 @@ use highwater_explain::counterfactual::{
 };
 use highwater_scenario::Lang;
 use highwater_scenario::link::{self, View};
+use highwater_scenario::secrets::mask;
 use serde::Serialize;
 
 /// What `highwater advise --json` prints.
@@ -169,7 +170,7 @@ impl TrialReport {
             left: trial.figures.as_ref().map(|figures| figures.left(advice.harm, &advice.before)),
             price: trial.price(advice).map(price),
             text: writer.trial(advice, trial),
-            script: trial.script.clone(),
+            script: mask(&trial.script).into_owned(),
             link: link::encode(&trial.script, &View::default()).ok(),
         }
     }

@@ -5,6 +5,8 @@
 //! columns, as raw DEFLATE with the dictionary `dictionary-d1.txt`, three bytes of checksum, all in
 //! base64url without padding. Tag `t1`: any text as it is, such as a lesson, packed like `d1`. Tag
 //! `p`: the script as percent-encoded text, for writing by hand.
+//!
+//! Every function that makes a link, or a part of one, masks the passwords in its text.
 
 mod deflate;
 #[doc(hidden)]
@@ -13,6 +15,7 @@ mod repair;
 mod view;
 
 use crate::diagnostic::Lang;
+use crate::secrets::mask;
 use crate::{parse, print, print_compact};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -69,8 +72,6 @@ pub enum LinkError {
     NotText,
     /// The script is longer than [`SCRIPT_MAX`].
     ScriptTooLong,
-    /// The link would not open the same script. This is a bug in Highwater.
-    NotFaithful,
 }
 
 fn check_length(text: &str) -> Result<(), LinkError> {
@@ -80,27 +81,15 @@ fn check_length(text: &str) -> Result<(), LinkError> {
 /// The fragment of a link, with its `#`, for a script and what to look at.
 ///
 /// # Errors
-/// [`LinkError::ScriptTooLong`]; [`LinkError::NotFaithful`] rather than a link that would not give
-/// the script back.
+/// [`LinkError::ScriptTooLong`].
 pub fn encode(text: &str, view: &View) -> Result<String, LinkError> {
     check_length(text)?;
-    let script = parse(text).0;
+    let script = parse(&mask(text)).0;
     let link = format!("#d1:{}{view}", pack(&print_compact(&script)));
-    let expected = Link { text: print(&script), view: view.clone() };
-    match decode(&link)? {
-        decoded if decoded == expected => Ok(link),
-        _ => Err(LinkError::NotFaithful),
-    }
-}
-
-/// Internal: a link to a script, with its passwords masked.
-#[doc(hidden)]
-pub fn encode_masked(text: &str, view: &View) -> Result<String, LinkError> {
-    let text = crate::secrets::mask(text);
-    match encode(&text, view) {
+    match decode(&link)? == (Link { text: print(&script), view: view.clone() }) {
+        true => Ok(link),
         // The short form holds statements; what is none may need the plain one.
-        Err(LinkError::NotFaithful) => encode_plain(&text, view),
-        made => made,
+        false => encode_plain(text, view),
     }
 }
 
@@ -110,7 +99,7 @@ pub fn encode_masked(text: &str, view: &View) -> Result<String, LinkError> {
 /// [`LinkError::ScriptTooLong`].
 pub fn encode_plain(text: &str, view: &View) -> Result<String, LinkError> {
     check_length(text)?;
-    let escaped = utf8_percent_encode(text, ESCAPED).to_string();
+    let escaped = utf8_percent_encode(&mask(text), ESCAPED).to_string();
     // Punctuation after the last line would be taken for the end of a sentence.
     let (body, end) = escaped.split_at(repair::without_punctuation(&escaped).len());
     Ok(format!("#p:{body}{}{view}", utf8_percent_encode(end, NON_ALPHANUMERIC)))
@@ -122,14 +111,14 @@ pub fn encode_plain(text: &str, view: &View) -> Result<String, LinkError> {
 /// [`LinkError::ScriptTooLong`].
 pub fn encode_exact(text: &str) -> Result<String, LinkError> {
     check_length(text)?;
-    Ok(format!("#t1:{}", pack(text)))
+    Ok(format!("#t1:{}", pack(&mask(text))))
 }
 
 /// Reads a link: a whole address, its fragment, or the fragment without `#`. It may have been
 /// wrapped, escaped or followed by punctuation on its way through a mail or a chat.
 ///
 /// # Errors
-/// Every [`LinkError`] but [`LinkError::NotFaithful`].
+/// Any [`LinkError`].
 pub fn decode(link: &str) -> Result<Link, LinkError> {
     if link.len() > LINK_MAX {
         return Err(LinkError::TooLong { bytes: link.len() });
@@ -165,7 +154,7 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
 /// Internal: the part of a link that holds the script of an earlier run, to compare with.
 #[doc(hidden)]
 pub fn encode_before(text: &str) -> String {
-    format!("&b={}", pack(&print_compact(&parse(text).0)))
+    format!("&b={}", pack(&print_compact(&parse(&mask(text)).0)))
 }
 
 /// Internal: that script, if the link has such a part.
@@ -177,7 +166,7 @@ pub fn decode_before(link: &str) -> Option<Result<String, LinkError>> {
 /// Internal: the part of a link with the axes of a sweep, each written as for `highwater sweep`.
 #[doc(hidden)]
 pub fn encode_sweep(axes: &[String]) -> String {
-    format!("&s={}", pack(&axes.join("\n")))
+    format!("&s={}", pack(&mask(&axes.join("\n"))))
 }
 
 #[doc(hidden)]
@@ -296,7 +285,6 @@ impl LinkError {
             LinkError::Damaged => t.damaged,
             LinkError::NotText => t.not_text,
             LinkError::ScriptTooLong => t.script_too_long,
-            LinkError::NotFaithful => t.not_faithful,
         };
         text.to_owned()
     }

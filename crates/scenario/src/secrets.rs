@@ -1,6 +1,7 @@
 //! Internal, and no part of the released interface: finds passwords and keys, and masks them in
 //! what is stored, linked or quoted. A run always takes the text as it was written.
 
+mod jaas;
 mod pasted;
 mod settings;
 mod shapes;
@@ -62,7 +63,7 @@ fn replace(text: &str, found: Vec<Range<usize>>) -> Cow<'_, str> {
 }
 
 fn find_in(text: &str, scope: Scope) -> Vec<Range<usize>> {
-    let (mut found, mut below) = (Vec::new(), Below::Nothing);
+    let (mut found, mut below) = (jaas::find(text, scope), Below::Nothing);
     for line in crate::text::lines(text).filter(|line| !line.text.trim().is_empty()) {
         let continued = below.value(line.text);
         below = below.after(line.text, continued.is_some(), scope);

@@ -75,7 +75,7 @@ fn a_password_in_a_note_is_masked_and_other_words_are_not() {
     let text = with_note(&with_note(SCRIPT, 1, "ssl.key.password=hunter2x"), 2, "acks=1 lost it");
     let words = Vec::from_iter(said(&text).into_iter().map(|it| it.1));
     assert_eq!(words, ["ssl.key.password=***", "acks=1 lost it"]);
-    let link = link::encode_masked(&text, &View::default()).unwrap();
+    let link = link::encode(&text, &View::default()).unwrap();
     assert_eq!(link::decode(&link).unwrap().text, text.replace("hunter2x", "***"));
 }
 

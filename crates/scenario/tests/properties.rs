@@ -153,6 +153,7 @@ proptest! {
         let link = encode(&text, &View::default());
         prop_assert!(link.is_ok(), "{:?}", link);
         if let Ok(link) = link {
+            prop_assert!(link.starts_with("#d1:"));
             prop_assert_eq!(decode(&link).map(|link| link.text), Ok(format(&text)));
         }
         // An empty text would look like a link whose end is missing.

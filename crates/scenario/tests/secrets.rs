@@ -1,7 +1,7 @@
 //! Passwords are found in every notation, and scripts give no false alarm. `Zq7` marks a secret.
 
 use highwater_scenario::secrets::{is_part_of_script, is_question, is_secret, mask, mask_in_file};
-use highwater_scenario::{Lang, compile, presets, title};
+use highwater_scenario::{Lang, compile, link, presets, title};
 use proptest::prelude::*;
 use std::path::Path;
 
@@ -69,6 +69,23 @@ const TEXTS: &[&str] = &[
     "tool --password \\\n  Zq7\n",
 ];
 
+/// JAAS entries as people lay them out.
+const JAAS: &[&str] = &[
+    "a.sasl.jaas.config=a.PlainLoginModule required \\\n  username=\"app\" \\\n  password=\"Zq7\" \\\n  \
+     user_admin=\"Zq7\" \\\n  user_alice=\"Zq7\";",
+    "KafkaServer {\n\ta.PlainLoginModule required\n\n\tuser_a = \"Zq7 Zq7\"\n\tuser_b='Zq7 #Zq7' // ours\n\
+     \t// user_old=\"Zq7\";\n\t/* user_older=\"Zq7\" */\n\tuser_c=Zq7 user_d@example.org=\"Zq7\"\n;\n};",
+    "a.PlainLoginModule required user_a=\n  \"Zq7\" password\n  = \"Zq7\" user_张三=\"密Zq7\";",
+    "a.PlainLoginModule required user_a=\"Zq7\\\n  Zq7\" user_b=\"Zq7\\\"Zq7\" user_c=\"\" user_d=“Zq7 Zq7”;",
+    "a.OAuthBearerLoginModule required clientId=\"app\"\n  secret=\"Zq7\" bindCredential = Zq7;",
+    r#""sasl.jaas.config": "a.PlainLoginModule required\nuser_a=\"Zq7 Zq7\"\n\tuser_b=\"Zq7\";","#,
+    "KAFKA_SASL_JAAS_CONFIG: >-\n  a.Custom required\n  user_a=\"Zq7\"\n  user_b=''Zq7 Zq7'';",
+    "<v>a.PlainLoginModule required user_a=&quot;Zq7 Zq7&quot; password=&quot;Zq7 Zq7&quot;;</v>",
+    r#"String entry = "a.PlainLoginModule required " + "password=\"" + "Zq7" + "\";";"#,
+    "username=\"app\" user_a=\"Zq7\" \\\nuser_b=\"Zq7\"",
+    "user_a=\"Zq7\"",
+];
+
 const HARMLESS: &str = r##"topic password-resets replicas=[1,2,3]
 topic secret min.insync.replicas=2
 producer token-service topic=password-resets acks=all
@@ -131,6 +148,46 @@ fn a_secret_is_masked_and_no_diagnostic_quotes_it() {
         shown.extend(compile(text).diagnostics.iter().map(|it| format!("{it} {it:?}")));
         assert!(!shown.concat().contains("Zq7"), "{text}: {shown:?}");
         assert_eq!(mask(&shown[0]), shown[0]);
+    }
+}
+
+#[test]
+fn each_password_of_a_jaas_entry_is_masked_in_any_layout() {
+    let commented = |sign| JAAS.iter().map(move |it| it.replace('\n', &format!("\n{sign}")));
+    let signs = ["", "# ", "#", "## ", "  # // "];
+    let all =
+        signs.into_iter().flat_map(|sign| commented(sign).map(move |it| format!("{sign}{it}")));
+    let in_statements = [
+        "producer web sasl.jaas.config=a.PlainLoginModule required user_a=\"Zq7\" user_b=\"Zq7\";",
+        "producer web sasl.jaas.config=\"a.PlainLoginModule required \\\n  user_a='Zq7' \\\n  user_b='Zq7';\"",
+        "brokers 1..3 # a.PlainLoginModule required user_a=\"Zq7\"\n  # and user_b=\"Zq7\" too",
+        "at 1s note \"a.PlainLoginModule required user_a='Zq7' user_b=Zq7\"",
+    ];
+    for entry in all.chain(in_statements.map(String::from)) {
+        for end in ["\n", "\r\n"] {
+            let text = format!("topic a\n{entry}\nrun 1s\n").replace('\n', end);
+            let masked = mask(&text);
+            assert!(!masked.contains("Zq7") && !mask_in_file(&text).contains("Zq7"), "{masked}");
+            assert_eq!(masked.lines().count(), text.lines().count());
+            assert_eq!(mask(&masked), masked);
+        }
+    }
+    let own = "# a.PlainLoginModule required \\\n#  username=\"app\" user_a=\"Zq7\" \\\n#  user_b=\"\";\n\
+        # expect records lost of user_a = 0\ntopic a\n# user_id=\"42\" is the key\n";
+    assert_eq!(mask(own), own.replace("Zq7", "***"));
+}
+
+#[test]
+fn every_kind_of_link_is_masked() {
+    let (text, view) = ("topic a\nproducer web ssl.key.password=Zq7\n", link::View::default());
+    let links =
+        [link::encode(text, &view), link::encode_plain(text, &view), link::encode_exact(text)];
+    let mut texts = Vec::from(links.map(|it| link::decode(&it.unwrap()).unwrap().text));
+    texts.push(link::decode_before(&link::encode_before(text)).unwrap().unwrap());
+    texts
+        .extend(link::decode_sweep(&link::encode_sweep(&["ssl.key.password=Zq7".into()])).unwrap());
+    for text in texts {
+        assert!(text.contains("password=***") && !text.contains("Zq7"), "{text}");
     }
 }
 
@@ -247,8 +304,7 @@ fn errors_and_questions_are_told_from_words_of_a_script() {
     assert_eq!(Vec::from_iter(own.iter().filter(|it| is_question(it))), [&""; 0]);
 }
 
-const PIECES: &str =
-    "(topic |password|token|密码|ghp_Aaaaaaaaaaaaaaaaaaaa|[ =:#\"'\\\\\n|é\u{feff}a1@]){0,30}";
+const PIECES: &str = "(topic |password|token|LoginModule |user_a=|at 1s note |密码|ghp_Aaaaaaaaaaaaaaaaaaaa|[ =:#\"'\\\\\n|é\u{feff}a1@]){0,30}";
 
 /// Settings that hold a secret or look like one, and settings that decide the run.
 const SETTINGS: &str = "( (ssl\\.key\\.password|sasl\\.jaas\\.config|client\\.id\

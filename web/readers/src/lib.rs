@@ -95,5 +95,5 @@ fn is_pasted(file: &Input, lang: Lang) -> bool {
 }
 
 fn fragment(script: &str) -> Option<String> {
-    link::encode(&highwater_scenario::secrets::mask(script), &View::default()).ok()
+    link::encode(script, &View::default()).ok()
 }

@@ -4,7 +4,6 @@ use crate::failure::Failure;
 use crate::source::Source;
 use highwater_scenario::ast::Statement;
 use highwater_scenario::link::{self, View};
-use highwater_scenario::secrets::mask;
 use highwater_scenario::{edit, parse};
 
 /// The fragment that opens the run that was drawn: with its seed, and with its earlier run.
@@ -13,8 +12,8 @@ pub fn fragment(
     seed: Option<u64>,
     view: &View,
 ) -> Result<String, Failure> {
-    let text = |source: &Source| with_seed(&mask(&source.text), seed);
-    let own = link::encode_masked(&text(source), view);
+    let text = |source: &Source| with_seed(&source.text, seed);
+    let own = link::encode(&text(source), view);
     let own = own.map_err(|error| format!("can't put {} into a picture: {error}", source.name))?;
     Ok(own + &before.map(|before| link::encode_before(&text(before))).unwrap_or_default())
 }

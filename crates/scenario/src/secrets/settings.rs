@@ -51,17 +51,13 @@ fn names(text: &str) -> impl Iterator<Item = Range<usize>> {
 /// The values of secret settings.
 pub fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
     let (mut found, compares) = (Vec::<Range<usize>>::new(), compares(text));
-    let is_jaas = text.contains("LoginModule")
-        || text.trim_start().starts_with("user_")
-        || text.trim_end().ends_with(';');
+    let is_jaas = text.contains("LoginModule") || text.trim_end().ends_with(';');
     for range in names(text).filter(|_| !compares) {
         let name = &text[range.clone()];
-        // In JAAS, the value of `user_admin` is that user's password.
-        let is_user = is_jaas && name.starts_with("user_") && text[range.end..].starts_with("=\"");
         // Only the passwords within a JAAS line are secret.
         let is_module = is_jaas && name.to_ascii_lowercase().contains("jaas");
         let is_new = found.last().is_none_or(|last| last.end <= range.start);
-        if is_new && (is_user || is_secret_name(name, scope) && !is_module) {
+        if is_new && is_secret_name(name, scope) && !is_module {
             found.extend(value(text, range, scope));
         }
     }

@@ -30,7 +30,7 @@ pub fn find(line: &str) -> Vec<Range<usize>> {
             (TokenKind::Word, [equals, rest @ ..]) if equals.kind == TokenKind::Equals => {
                 let Some(value) = value(line, text, rest) else { continue };
                 done = value.end;
-                if settings::is_secret_name(text, Scope::Script) {
+                if settings::is_secret_name(text, Scope::Script) || is_jaas_user(line, text) {
                     found.push(value);
                 } else if keys::find(text).is_none() {
                     let own = shapes::find(&line[value.clone()], Scope::Script);
@@ -45,6 +45,11 @@ pub fn find(line: &str) -> Vec<Range<usize>> {
         }
     }
     found
+}
+
+/// An option of a JAAS entry that was pasted without quotes around it.
+fn is_jaas_user(line: &str, key: &str) -> bool {
+    key.starts_with("user_") && line.contains("jaas.config")
 }
 
 /// The value that begins with the first of `tokens`, without its quotes.

@@ -3,6 +3,7 @@
 use super::language;
 use crate::refusal::Refusal;
 use highwater_explain::counterfactual::Change;
+use highwater_scenario::secrets::mask;
 use highwater_scenario::{Lang, link};
 use highwater_search::{
     FAULTS, Odds, Remedies, SCHEDULES, Search, Searched, Space, numbers, without_faults,
@@ -108,7 +109,7 @@ impl SearchResult {
         SearchResult {
             text: searched.sentences(lang),
             schedules: searched.report.schedules,
-            script: searched.script().map(str::to_owned),
+            script: searched.script().map(|script| mask(script).into_owned()),
             link: searched.script().and_then(link),
         }
     }
@@ -136,7 +137,7 @@ impl Remedy {
             text,
             result,
             enough: report.findings.is_empty(),
-            script: Change::apply_all(&trial.changes, script),
+            script: mask(&Change::apply_all(&trial.changes, script)).into_owned(),
         })
         .collect()
     }

@@ -5,7 +5,6 @@ use crate::engine::{self, Contrasted, Done, Job, Script};
 use crate::shared::Shared;
 use crate::view::Instead;
 use highwater_scenario::link;
-use highwater_scenario::secrets::mask;
 
 #[derive(Default)]
 pub struct Before {
@@ -34,7 +33,7 @@ impl State {
     /// A change is about to be made whose effect the reader wants to see.
     pub(super) fn keep_as_earlier(&mut self) {
         if let Some(done) = self.done.clone().filter(|_| !self.before.is_pinned) {
-            self.before.link = link::encode_before(&mask(&done.text));
+            self.before.link = link::encode_before(&done.text);
             self.before.earlier = Some(done);
         }
     }
@@ -55,7 +54,7 @@ impl State {
             Some(Ok(text)) => {
                 self.before.job = engine::begin_run(&Script::read(&text), None, self.embed, None);
                 self.before.is_pinned = self.before.job.is_some();
-                self.before.link = link::encode_before(&mask(&text));
+                self.before.link = link::encode_before(&text);
                 self.soon(Work::RunEarlier);
             }
             Some(Err(why)) => self.bad_link = Some((why.message(self.lang), Instead::ScriptAlone)),

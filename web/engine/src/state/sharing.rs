@@ -25,7 +25,7 @@ const LESSON_FRAME: Frame = ("?bare", 1_100);
 
 /// A link to a script, with its passwords masked.
 fn encode(text: &str) -> Result<String, LinkError> {
-    link::encode_masked(text, &View::default())
+    link::encode(text, &View::default())
 }
 
 impl State {

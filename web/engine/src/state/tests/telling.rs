@@ -34,7 +34,7 @@ fn open(opening: Opening) -> State {
 }
 
 fn fragment(text: &str, view: &str) -> String {
-    link::encode_masked(text, &link::View::default()).unwrap() + view
+    link::encode(text, &link::View::default()).unwrap() + view
 }
 
 fn opened(text: &str, view: &str) -> State {
