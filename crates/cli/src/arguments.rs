@@ -12,7 +12,7 @@ use highwater_scenario::Lang;
 use highwater_scenario::link::PLAYGROUND;
 use highwater_scenario::literal::Duration;
 use highwater_search::{Budget, FAULTS, SCHEDULES, SCHEDULES_MAX};
-use std::num::ParseIntError;
+use std::num::{NonZeroU64, ParseIntError};
 use std::path::PathBuf;
 
 /// How a script can be named.
@@ -239,7 +239,8 @@ pub struct Advise {
     #[arg(long, value_name = "KIND=N", conflicts_with_all = ["json", "scripts", "seed"])]
     pub faults: Option<Budget>,
     /// How many schedules to try with each setting
-    #[arg(long, value_name = "N", default_value_t = SCHEDULES, requires = "faults")]
+    #[arg(long, value_name = "N", default_value_t = SCHEDULES, value_parser = schedules)]
+    #[arg(requires = "faults")]
     pub schedules: u64,
     /// Print JSON with everything that was tried
     #[arg(long)]
@@ -273,7 +274,7 @@ pub struct Search {
     #[arg(long)]
     pub no_own_faults: bool,
     /// How many schedules to try
-    #[arg(long, value_name = "N", default_value_t = SCHEDULES)]
+    #[arg(long, value_name = "N", default_value_t = SCHEDULES, value_parser = schedules)]
     pub schedules: u64,
     /// Another number tries other schedules
     #[arg(long, value_name = "N", default_value_t = 0)]
@@ -505,6 +506,10 @@ impl From<Colours> for Theme {
 pub fn time(text: &str) -> Result<Time, String> {
     let wanted = "write a number and a unit, such as 12.5s, 300ms or 2m";
     Duration::parse(text).map(|length| Time(length.micros)).ok_or_else(|| wanted.to_owned())
+}
+
+fn schedules(text: &str) -> Result<u64, ParseIntError> {
+    text.parse().map(NonZeroU64::get)
 }
 
 /// The number of a schedule, with room after it for the longest search.

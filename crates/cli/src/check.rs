@@ -1,8 +1,10 @@
 //! `highwater check`: what is wrong with scripts.
 
+use crate::failure::Failure;
 use crate::paint::Paint;
-use crate::{Answer, excerpt, for_each, source};
-use highwater_scenario::{Lang, Severity, compile};
+use crate::run::untested;
+use crate::{Answer, excerpt, for_each, source, terminal};
+use highwater_scenario::{Compiled, Lang, Severity, compile};
 use std::io::Write;
 
 /// Tells what is wrong with each file. No if one has an error.
@@ -11,12 +13,16 @@ pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     let (mut scripts, mut errors, mut warnings) = (0, 0, 0);
     let answer = for_each(files, lang, |file| {
         let source = source::read(file, lang)?;
-        let diagnostics = compile(&source.text).diagnostics;
+        let Compiled { plan, diagnostics, .. } = compile(&source.text);
         let of = |severity| diagnostics.iter().filter(move |d| d.severity() == severity).count();
         if source.is_generated() && of(Severity::Error) == 0 {
             // "0 errors" would read as a verdict on the setup or the logs.
-            writeln!(out, "{}", highwater_words::signpost(lang).not_checked(file))?;
-            return Ok(true);
+            let said = highwater_words::signpost(lang).not_checked(&terminal::name(file));
+            writeln!(out, "{said}")?;
+            return Err(Failure::Reported);
+        }
+        if let Some((reason, help)) = plan.and_then(|plan| untested::if_empty(&plan, lang)) {
+            return Err(Failure::new(format!("{}: {reason}", source.name), help));
         }
         scripts += 1;
         errors += of(Severity::Error);

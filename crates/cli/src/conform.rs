@@ -59,11 +59,11 @@ fn cases(folders: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     let mut cases = Vec::new();
     for folder in folders {
         let found = highwater_conformance::cases_in(folder).map_err(|error| {
-            let message = format!("can't read the folder {}: {error}", folder.display());
+            let message = format!("can't read the folder {}: {error}", terminal::name(folder));
             Failure::new(message, "name a recorded case's folder, or one that holds several")
         })?;
         if found.is_empty() {
-            let message = format!("there are no recorded cases in {}", folder.display());
+            let message = format!("there are no recorded cases in {}", terminal::name(folder));
             return Err(Failure::new(message, "a recorded case is a folder with a scenario.json"));
         }
         cases.extend(found);
@@ -80,7 +80,7 @@ fn chosen(folders: &[PathBuf], name: Option<&str>) -> Result<Vec<PathBuf>, Failu
         Ok(cases(folders)?.into_iter().find(|case| case.file_name() == Some(name)))
     };
     let missing = |name: &OsStr| {
-        let message = format!("there is no recorded case {}", name.display());
+        let message = format!("there is no recorded case {}", terminal::name(name));
         Failure::new(message, "name a case by its folder, such as a1-seed-example")
     };
     if let Some(name) = name.map(OsStr::new) {

@@ -15,7 +15,7 @@ use crate::progress::{self, Stage};
 use crate::run::{self, Checks, Ran};
 use crate::source::Source;
 use crate::style::Style;
-use crate::{Answer, files, for_each, pictures, render};
+use crate::{Answer, files, for_each, pictures, render, terminal};
 use blocks::{Block, Skipped};
 use document::Document;
 use element::{Element, Mistake};
@@ -53,6 +53,10 @@ pub fn run(options: &Docs, lang: Lang, out: &mut impl Write) -> Answer {
     if plain > 0 && !options.check {
         writeln!(out, "{}", x.plain(&count(plain)))?;
     }
+    if done.is_ok() && scripts + problems == 0 {
+        out.flush()?;
+        return Err(Failure::new(x.none, x.none_help));
+    }
     done.map(|_| problems == 0)
 }
 
@@ -84,7 +88,7 @@ struct Work<'a, W> {
 
 impl<W: Write> Work<'_, W> {
     fn check(&mut self, path: &Path) -> Result<(), Failure> {
-        let (x, name) = (self.style.texts().docs, path.display().to_string());
+        let (x, name) = (self.style.texts().docs, terminal::name(path));
         let document = Document::read(path, self.style.lang)?;
         let lines = document.lines();
         let (blocks, skipped) = document.blocks(&lines);
@@ -169,6 +173,10 @@ impl<W: Write> Work<'_, W> {
         if block.fails() && failed.is_empty() {
             self.problem(&place, x.holds, "")?;
         }
+        let untested = run::untested::reason(&plan, &report, lang);
+        if let Some((reason, help)) = untested.filter(|_| !plan.expectations.is_empty()) {
+            self.problem(&place, &reason, help)?;
+        }
         for expect in failed.into_iter().filter(|_| !block.fails()) {
             let place = format!("{document}:{}", expect.line);
             let what = x.unmet(&expect.text, &expect.found);
@@ -213,8 +221,7 @@ impl<W: Write> Work<'_, W> {
 
     /// Draws a picture again if it shows something else, and returns whether it did.
     fn renew(&mut self, file: &Path, drawing: &Drawing) -> Result<bool, Failure> {
-        let (x, name, place) =
-            (self.style.texts().docs, file.display().to_string(), &drawing.place);
+        let (x, name, place) = (self.style.texts().docs, terminal::name(file), &drawing.place);
         let found = gallery::compare(file, &drawing.svg);
         if found == Found::Foreign {
             writeln!(self.out, "{place}: {}", x.foreign(&name))?;

@@ -3,14 +3,15 @@
 //! A file is written whole or not at all, and only if it still holds what the caller saw in it. It
 //! keeps its mode, owner and links.
 
+mod draft;
+
 use crate::failure::Failure;
-use crate::terminal::UntilClosed;
+use crate::terminal::{self, UntilClosed};
 use highwater_scenario::Lang;
 use highwater_scenario::text::{FILE_MAX, Text, TextError};
 use std::fs::{self, File, Metadata, OpenOptions};
 use std::io::{self, ErrorKind, Read, Seek, Write};
 use std::path::{Component, Path, PathBuf};
-use tempfile::NamedTempFile;
 
 /// A text file as it was when it was read.
 #[derive(Debug)]
@@ -138,7 +139,7 @@ fn write(path: &Path, new: &[u8], old: Option<&[u8]>) -> Result<(), WriteError> 
     // A symbolic link stays, and its target is written.
     let path = resolve(path)?;
     let Some(old) = old else {
-        let created = draft(&path, new)?.persist_noclobber(&path).map(drop);
+        let created = draft::hidden(&path, new)?.persist_noclobber(&path).map(drop);
         return created.map_err(|failed| match failed.error.kind() {
             ErrorKind::AlreadyExists => WriteError::Changed,
             _ => failed.error.into(),
@@ -148,11 +149,15 @@ fn write(path: &Path, new: &[u8], old: Option<&[u8]>) -> Result<(), WriteError> 
         return Err(WriteError::ReadOnly);
     }
     let metadata = fs::metadata(&path).map_err(changed_if_gone)?;
-    let draft = match draft(&path, new) {
+    let draft = match draft::hidden(&path, new) {
         Err(error) if error.kind() == ErrorKind::PermissionDenied => None,
         draft => Some(draft?),
     };
     let can_rename = draft.as_ref().is_some_and(|draft| adopt(draft.as_file(), &metadata).is_ok());
+    let draft = match draft {
+        Some(_) if !can_rename => Some(draft::visible(&path, new)?),
+        draft => draft,
+    };
     // The comparison comes last, to leave another program as little time as possible.
     if fs::read(&path).map_err(changed_if_gone)? != old {
         return Err(WriteError::Changed);
@@ -162,23 +167,6 @@ fn write(path: &Path, new: &[u8], old: Option<&[u8]>) -> Result<(), WriteError> 
         // The draft stays until this is done: if the tool is killed meanwhile, it has the text.
         _draft => Ok(overwrite(&path, new, old)?),
     }
-}
-
-/// A hidden file beside `path` with its new contents, safely on disk.
-fn draft(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
-    let mut builder = tempfile::Builder::new();
-    #[cfg(unix)]
-    if !path.exists() {
-        // The mode of any new file, before the umask. Otherwise only the owner can read a draft.
-        builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
-    }
-    let folder = path.parent().unwrap_or(path);
-    // If the folder is missing, tempfile's own error would name the draft.
-    fs::metadata(folder)?;
-    let mut draft = builder.prefix(".highwater-").tempfile_in(folder)?;
-    draft.write_all(bytes)?;
-    draft.as_file().sync_all()?;
-    Ok(draft)
 }
 
 /// Gives a draft the owner and mode of the file that it replaces. Fails if renaming it would lose
@@ -250,6 +238,7 @@ impl From<io::Error> for WriteError {
 
 impl ReadError {
     pub fn about(self, name: &str, lang: Lang) -> Failure {
+        let name = terminal::name(name);
         match self {
             ReadError::Io(error) => format!("can't read {name}: {error}").into(),
             ReadError::Text(error) => {
@@ -274,7 +263,7 @@ impl WriteError {
                 (error.to_string(), "check the folder, its permissions and its free space")
             }
         };
-        Failure::new(format!("can't write {}: {reason}", path.display()), help)
+        Failure::new(format!("can't write {}: {reason}", terminal::name(path)), help)
     }
 }
 

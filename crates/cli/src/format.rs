@@ -4,7 +4,7 @@ use crate::arguments::Fmt;
 use crate::failure::Failure;
 use crate::paint::Paint;
 use crate::source::Source;
-use crate::terminal::Output;
+use crate::terminal::{self, Output};
 use crate::{Answer, excerpt, for_each, source};
 use highwater_scenario::{Lang, has_errors, parse, print};
 use std::io::Write;
@@ -26,12 +26,13 @@ pub fn run(options: &Fmt, lang: Lang, out: &mut Output) -> Answer {
             return Ok(true);
         }
         let Some(file) = &source.file else {
-            let message = format!("`--write` can't change {name}, which is not a file");
+            let message =
+                format!("`--write` can't change {}, which is not a file", terminal::name(name));
             return Err(Failure::new(message, "leave out --write to print the formatted script"));
         };
         if changed {
             file.replace(&formatted).map_err(|error| error.about(&file.path))?;
-            writeln!(out, "{name} formatted")?;
+            writeln!(out, "{} formatted", source.name)?;
         }
         Ok(true)
     })

@@ -1,5 +1,7 @@
 //! `highwater run`: runs scripts and tells how they ended.
 
+pub mod untested;
+
 use crate::arguments::{self, Format};
 use crate::failure::Failure;
 use crate::junit::{self, Case, Suite, Trouble};
@@ -32,7 +34,8 @@ pub fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer
             let mut gap = "";
             for_each(&options.files, lang, |file| {
                 if options.files.len() > 1 {
-                    writeln!(out, "{}== {file}", std::mem::replace(&mut gap, "\n"))?;
+                    let name = terminal::name(file);
+                    writeln!(out, "{}== {name}", std::mem::replace(&mut gap, "\n"))?;
                     // An error about this file must come after its heading.
                     out.flush()?;
                 }
@@ -75,7 +78,8 @@ fn one(options: &arguments::Run, file: &str, lang: Lang, out: &mut impl Write) -
         };
         summary::write(&report, &run, &extras, Style { lang, paint: Paint::of_stdout() }, out)?;
     }
-    Ok(!failed(&report))
+    out.flush()?;
+    holds(&source, &plan, &report)
 }
 
 /// The verdict on a run, with its causes.
@@ -94,8 +98,11 @@ pub fn verdict<'a>(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
     }
 }
 
-fn failed(report: &Report) -> bool {
-    report.expects.iter().any(|expect| !expect.held)
+fn holds(source: &Source, plan: &Plan, report: &Report) -> Answer {
+    match untested::reason(plan, report, source.lang) {
+        Some((reason, help)) => Err(Failure::new(format!("{}: {reason}", source.name), help)),
+        None => Ok(report.expects.iter().all(|expect| expect.held)),
+    }
 }
 
 /// Why an expectation failed, a sentence a line; nothing if that is all in the verdict.
@@ -149,7 +156,8 @@ fn as_junit(options: &arguments::Run, file: &str, lang: Lang) -> Result<(Suite, 
             [vec![first, style.expectation(expect)], reasons].concat()
         }));
     }
-    Ok((Suite { name: source.name, cases }, !failed(&report)))
+    let holds = holds(&source, &plan, &report)?;
+    Ok((Suite { name: source.name, cases }, holds))
 }
 
 #[derive(Debug)]

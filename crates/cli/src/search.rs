@@ -42,6 +42,9 @@ fn answer(search: &Search, report: &Report, lang: Lang, out: &mut impl Write) ->
         }
     }
     writeln!(out, "{}", search.summary(report, lang).join("\n"))?;
+    if search.is_inconclusive(report) {
+        return Err(Failure::Reported);
+    }
     Ok(report.findings.is_empty())
 }
 

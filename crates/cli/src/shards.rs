@@ -1,7 +1,7 @@
 //! Parts of a search, one file each, so that several machines can share it.
 
 use crate::failure::Failure;
-use crate::{files, json};
+use crate::{files, json, terminal};
 use highwater_scenario::secrets::mask;
 use highwater_search::{Covered, Report, Search, Space, Weather};
 use serde::{Deserialize, Serialize};
@@ -73,12 +73,12 @@ pub fn write(
 pub fn merged(folder: &Path) -> Result<(Search, Report), Failure> {
     let parts = read(folder)?;
     let Some(first) = parts.first() else {
-        let message = format!("there are no parts of a search in {}", folder.display());
+        let message = format!("there are no parts of a search in {}", terminal::name(folder));
         return Err(Failure::new(message, "`highwater search --shard 1/10 --out DIR` writes one"));
     };
     if parts.iter().any(|part| (&part.question, part.parts) != (&first.question, first.parts)) {
         return Err(Failure::new(
-            format!("{} holds parts of different searches", folder.display()),
+            format!("{} holds parts of different searches", terminal::name(folder)),
             "use a folder for each search",
         ));
     }
@@ -115,7 +115,7 @@ pub fn merged(folder: &Path) -> Result<(Search, Report), Failure> {
 
 fn read(folder: &Path) -> Result<Vec<Part>, Failure> {
     let unreadable = |path: &Path, error: &dyn std::fmt::Display| {
-        let message = format!("can't read {}: {error}", path.display());
+        let message = format!("can't read {}: {error}", terminal::name(path));
         Failure::new(message, "`highwater search --shard K/N --out DIR` writes the parts into DIR")
     };
     let mut parts = Vec::new();

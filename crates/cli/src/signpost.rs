@@ -90,6 +90,7 @@ pub fn after_wrong_usage(error: &clap::Error) -> Option<String> {
 fn hint(argument: &str, kind: Kind, lang: Lang) -> String {
     let (t, call) =
         (signpost(lang), |name| format!("highwater {name} {}", terminal::quoted(argument)));
+    let argument = &terminal::name(argument);
     match kind {
         Kind::Script => t.script(argument, &call("run")),
         Kind::Setup => t.setup(argument, &call("drill")),

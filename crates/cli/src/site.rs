@@ -91,7 +91,7 @@ fn small(root: &Path, base: Option<&str>, lang: Lang, out: &mut impl Write) -> A
     let painter = base.map(|_| Painter::new());
     // Links don't lead through earlier pages: their previews can be of another version's runs.
     folder.add(&playground(base, painter.as_ref(), false)?)?;
-    writeln!(out, "{}", x.playground(&root.display().to_string()))?;
+    writeln!(out, "{}", x.playground(&terminal::name(root)))?;
     if folder.has(&html::list_of_examples()) {
         writeln!(out, "{}", x.pages_stay)?;
     }
@@ -113,7 +113,7 @@ fn figures(root: &Path, lang: Lang, out: &mut impl Write) -> Answer {
         *script = text.replace("import.meta.url", &format!("{address:?}")).into_bytes();
     }
     folder.add(&files)?;
-    writeln!(out, "{}", x.figures(&root.display().to_string()))?;
+    writeln!(out, "{}", x.figures(&terminal::name(root)))?;
     if has_playground {
         writeln!(out, "{}", x.figures_beside)?;
     } else if link::public().is_none() {
@@ -132,7 +132,7 @@ fn whole(root: &Path, base: Option<&str>, lang: Lang, out: &mut impl Write) -> A
     let pages = pages::add(&mut files, base, painter.as_ref(), lang)?;
     let removed = folder.write(&files)?;
     progress::end();
-    let name = root.display().to_string();
+    let name = terminal::name(root);
     writeln!(out, "{}", x.written(&name, &count(pages)))?;
     if removed > 0 {
         writeln!(out, "{}", x.removed(&count(removed)))?;

@@ -34,7 +34,7 @@ pub struct Source {
 
 impl Source {
     pub fn new(name: &str, text: String, lang: Lang) -> Source {
-        let (name, view) = (name.to_owned(), View::default());
+        let (name, view) = (terminal::name(name), View::default());
         Source {
             name,
             text,
@@ -63,9 +63,10 @@ impl Source {
 
     /// The argument that names this source again; `FILE` for standard input and for long links.
     pub fn argument(&self) -> String {
-        let is_named = self.file.is_some() || self.name.starts_with("preset:");
-        let name = is_named.then_some(&self.name).or(self.imported_from.as_ref());
-        name.map_or("FILE".to_owned(), |name| terminal::quoted(name))
+        let path = self.file.as_ref().and_then(|file| file.path.to_str());
+        let preset = self.name.starts_with("preset:").then_some(&*self.name);
+        let name = path.or(preset).or(self.imported_from.as_deref());
+        name.map_or("FILE".to_owned(), terminal::quoted)
     }
 }
 
@@ -107,13 +108,14 @@ fn of_picture(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
     match file.and_then(read).and_then(|bytes| picture::fragment_in(&bytes)) {
         None => Ok(None),
         Some(Ok(fragment)) => {
-            let source = from_link(&fragment, &format!("the script in {argument}"), lang)?;
+            let source =
+                from_link(&fragment, &format!("the script in {}", terminal::name(argument)), lang)?;
             progress::start(lang);
-            Ok(Some(Source { name: argument.to_owned(), ..source }))
+            Ok(Some(Source { name: terminal::name(argument), ..source }))
         }
         Some(Err(error)) => {
             let (reason, help) = (error.message(lang), error.help(lang));
-            Err(Failure::new(format!("can't read {argument}: {reason}"), help))
+            Err(Failure::new(format!("can't read {}: {reason}", terminal::name(argument)), help))
         }
     }
 }
@@ -207,14 +209,14 @@ pub fn earlier(source: &Source, argument: Option<&str>) -> Result<Option<Source>
 }
 
 fn cannot_read(name: &str, error: &io::Error) -> Failure {
-    let message = format!("can't read {name}: {error}");
+    let message = format!("can't read {}: {error}", terminal::name(name));
     if presets::find(name).is_some() {
         return Failure::new(message, format!("did you mean `preset:{name}`?"));
     }
     let folder = Path::new(name).parent().filter(|folder| !folder.as_os_str().is_empty());
     match (error.kind(), folder) {
         (io::ErrorKind::NotFound, Some(folder)) if !folder.is_dir() => {
-            Failure::new(message, format!("there is no folder {}", folder.display()))
+            Failure::new(message, format!("there is no folder {}", terminal::name(folder)))
         }
         (io::ErrorKind::NotFound, _) => Failure::new(
             message,

@@ -112,7 +112,7 @@ fn write_csv(
     lang: Lang,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    let mut table = csv::Writer::from_writer(out);
+    let mut table = csv::Writer::from_writer(Vec::new());
     let mut heading: Vec<&str> = variations.axes.iter().map(|it| &*it.name).collect();
     heading.push("tone");
     heading.extend(Measure::COLUMNS.map(|(_, name)| name));
@@ -128,8 +128,18 @@ fn write_csv(
             ),
             Cell::CannotRun(_) => ("", vec![String::new(); Measure::COLUMNS.len()]),
         };
-        let values = variations.values(number).into_iter().chain([tone]).map(String::from);
-        table.write_record(values.chain(amounts).chain([cell.sentence(lang)]))?;
+        let values = variations.values(number).into_iter().chain([tone]).map(as_text);
+        table.write_record(values.chain(amounts).chain([as_text(&cell.sentence(lang))]))?;
     }
-    table.flush()
+    let bytes = table.into_inner().map_err(|error| error.into_error())?;
+    let text = String::from_utf8_lossy(&bytes);
+    // Without a byte order mark, Excel reads such letters in the local code page.
+    let needs_mark = text.chars().any(|c| !c.is_ascii() && c.is_alphabetic());
+    write!(out, "{}{text}", if needs_mark { "\u{feff}" } else { "" })
+}
+
+/// A cell that a spreadsheet doesn't take for a formula.
+fn as_text(cell: &str) -> String {
+    let is_formula = cell.starts_with(['=', '+', '-', '@']) && cell.parse::<i64>().is_err();
+    if is_formula { format!("'{cell}") } else { cell.to_owned() }
 }

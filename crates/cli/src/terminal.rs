@@ -5,6 +5,7 @@ use crate::paint::{self, Paint};
 use crate::progress;
 use anstream::AutoStream;
 use std::io::{self, BufWriter, IsTerminal, LineWriter, Write};
+use std::path::Path;
 
 /// A stream that replaces control characters, and turns the marks of [`Paint`] into colours.
 pub struct Output {
@@ -99,6 +100,12 @@ impl<W: Write> Write for AboveProgress<W> {
     }
 }
 
+/// A file's name for a message. It stays in its line, and doesn't begin as a command to CI does.
+pub fn name(path: impl AsRef<Path>) -> String {
+    let name = path.as_ref().to_string_lossy().replace('\n', "\\n");
+    if name.trim_start().starts_with("::") { format!("./{name}") } else { name }
+}
+
 /// A path as one argument for the reader's shell.
 pub fn quoted(path: &str) -> String {
     let path = if path.starts_with('-') { format!("./{path}") } else { path.to_owned() };
@@ -111,6 +118,10 @@ pub fn quoted(path: &str) -> String {
 pub fn word(text: &str) -> String {
     match cfg!(windows) {
         true => windows_word(text),
+        // A line break would end the command's line.
+        false if text.contains('\n') => {
+            format!("$'{}'", text.replace('\\', r"\\").replace('\'', r"\'").replace('\n', r"\n"))
+        }
         false => shlex::try_quote(text).map_or_else(|_| text.to_owned(), Into::into),
     }
 }

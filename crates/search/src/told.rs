@@ -11,7 +11,7 @@ use highwater_explain::message::{
     verdict::guarantee_texts,
 };
 use highwater_protocol::Micros;
-use highwater_scenario::{Lang, compile};
+use highwater_scenario::{Lang, Plan, compile};
 use highwater_sim::pause::at_once;
 use highwater_sim::{Run, Schedule};
 use highwater_words::{SearchTexts, texts};
@@ -117,7 +117,10 @@ impl Search {
         let schedules = count(report.schedules);
         match (report.findings.len(), &self.space) {
             (0, Space::Random { .. }) => vec![t.nothing_random(&schedules)],
-            (0, Space::Script { budget, script }) => {
+            (0, Space::Script { .. }) if self.plan().is_some_and(|it| has_no_target(&it)) => {
+                vec![t.no_records.to_owned()]
+            }
+            (0, Space::Script { budget, .. }) => {
                 let figures = &report.covered;
                 let own = [figures.elections, figures.isr_changes, figures.truncations].map(count);
                 let [elections, changes, truncations] = own;
@@ -129,7 +132,7 @@ impl Search {
                 };
                 let nothing = text(t, &schedules, &budget.in_words(lang));
                 let covered = t.covered(&elections, &changes, &truncations, &courses);
-                let schedule = compile(script).plan.map(|plan| plan.schedule);
+                let schedule = self.plan().map(|plan| plan.schedule);
                 let needed = schedule.as_ref().filter(|_| figures.elections == 0);
                 let needed = needed.and_then(|own| needed_for_failover(own, budget));
                 let too_short = needed.map(|needed| t.too_short(&duration(needed)));
@@ -155,6 +158,26 @@ impl Search {
             _ => vec![t.found(&schedules)],
         }
     }
+
+    /// Whether nothing was found because nothing could be. The summary says why.
+    pub fn is_inconclusive(&self, report: &Report) -> bool {
+        let (Space::Script { budget, .. }, Some(plan)) = (&self.space, self.plan()) else {
+            return false;
+        };
+        let is_too_short =
+            report.covered.elections == 0 && needed_for_failover(&plan.schedule, budget).is_some();
+        report.findings.is_empty() && (has_no_target(&plan) || is_too_short)
+    }
+
+    fn plan(&self) -> Option<Plan> {
+        let Space::Script { script, .. } = &self.space else { return None };
+        compile(script).plan
+    }
+}
+
+/// Whether a script has no record to lose, and no expectation to fail.
+fn has_no_target(plan: &Plan) -> bool {
+    plan.schedule.producers.is_empty() && plan.expectations.is_empty()
 }
 
 /// How long a run has to be for a new leader after a crash, if this one isn't.

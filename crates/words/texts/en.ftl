@@ -2720,6 +2720,7 @@ search-racks =
 # $elections, $isr-changes, $truncations, $courses
 search-covered = Schedules with a leader election: { $elections }; with an ISR change: { $isr-changes }; with a truncated log: { $truncations }. Different courses of events: { $courses }.
 search-nothing-random = Nothing found in { $count } random schedules: every guarantee of Kafka held. This isn't a proof.
+search-no-records = Can't tell: the script sends no records, so none could be lost. Add a producer.
 search-found =
     { $count ->
         [one] Found in the first schedule.
@@ -6350,6 +6351,16 @@ docs-no-fence = this looks like the start of a script, but is no fence
 docs-no-fence-help = Type the line again, with three half-width backticks.
 docs-empty = the script is empty
 docs-empty-help = Write the script into the block, or remove the block.
+docs-none = there is no script in these documents, so nothing was checked
+docs-none-help = write each script in a block of the language `hw`, or name another folder
+docs-nothing = the script has no topic and no failure, so there is nothing to check
+docs-nothing-help = write a script; `highwater presets` lists examples
+docs-unreached = can't tell: line { $line } comes after the end of the run, so the expectations weren't tested against it
+docs-unreached-help = make the run longer, or remove that line
+docs-no-records = can't tell: line { $line } is about records, but none were sent
+docs-no-records-help = add a producer that sends records during the run
+docs-undecided = can't tell: line { $line } limits the lost records, but the run ends while records are still at risk
+docs-undecided-help = end the failures and make the run longer, or say what you expect with `expect records at risk`
 docs-no-script = this figure has no script
 docs-no-script-help = Put the element right below a block of the language `hw`.
 docs-no-attribute = a figure has no attribute `{ $name }`
@@ -6372,6 +6383,7 @@ site-figures-alone = The folder has no playground, so figures link to one only i
 site-figures-beside = The playground and the pages of an earlier call stay as they are.
 site-single = { $file } has the playground, and opens offline. It can't read setups or logs, or look up errors.
 site-single-replaced = The file had another script before, which is now replaced.
+site-single-kept = The file keeps the script that it had.
 site-single-masked = { $name }: passwords and keys are replaced by `***` in the web page
 site-no-base = For pictures in previews and a sitemap, give the address of the folder with --base.
 site-no-font = No usual font is installed, so the previews have no text. Install Noto Sans, and run this again.

@@ -87,7 +87,7 @@ impl Markup {
     /// An image as this markup has it, which begins with a line of its own.
     pub fn image(self, file: &str, words: &str) -> String {
         match self {
-            Markup::Markdown | Markup::Mdx => format!("![{words}]({file})"),
+            Markup::Markdown | Markup::Mdx => format!("![{}]({file})", words.replace('_', "\\_")),
             Markup::ReStructuredText => format!(".. image:: {file}\n   :alt: {words}"),
             Markup::AsciiDoc => format!("image::{file}[\"{words}\"]"),
         }
@@ -242,7 +242,7 @@ impl<'a> Block<'a> {
 
     /// Whether the image that follows the block is described by this sentence.
     pub fn is_described_by(&self, sentence: &str) -> bool {
-        self.image().any(|line| line.contains(sentence))
+        self.image().any(|line| line.replace("\\_", "_").contains(sentence))
     }
 
     /// The SVG file in the image that follows the block, as an address relative to the document.

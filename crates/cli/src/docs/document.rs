@@ -5,7 +5,7 @@ use super::draft::Draft;
 use super::markdown;
 use crate::failure::Failure;
 use crate::files::{self, TextFile};
-use crate::{Answer, for_each};
+use crate::{Answer, for_each, terminal};
 use highwater_scenario::Lang;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -17,7 +17,8 @@ pub fn find(path: &Path, lang: Lang, found: &mut Vec<PathBuf>) -> Answer {
         return Ok(true);
     }
     let entries = fs::read_dir(path).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-    let entries = entries.map_err(|error| format!("can't read {}: {error}", path.display()))?;
+    let entries =
+        entries.map_err(|error| format!("can't read {}: {error}", terminal::name(path)))?;
     let mut entries: Vec<PathBuf> = entries.iter().map(fs::DirEntry::path).collect();
     entries.retain(|entry| {
         let name = entry.file_name().unwrap_or_default().to_string_lossy();
@@ -38,7 +39,7 @@ pub struct Document {
 
 impl Document {
     pub fn read(path: &Path, lang: Lang) -> Result<Document, Failure> {
-        let name = path.display().to_string();
+        let name = terminal::name(path);
         let Some(markup) = Markup::of(path) else {
             fs::metadata(path).map_err(|error| format!("can't read {name}: {error}"))?;
             let message = format!("{name} is no document that can hold scripts");

@@ -5,6 +5,7 @@
 
 use crate::failure::Failure;
 use crate::files::{self, WriteError};
+use crate::terminal;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::ErrorKind;
@@ -45,7 +46,7 @@ pub fn read(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
 impl Folder {
     pub fn open(root: &Path) -> Result<Folder, Failure> {
         if root.exists() && !root.is_dir() {
-            let message = format!("{} is no folder", root.display());
+            let message = format!("{} is no folder", terminal::name(root));
             return Err(Failure::new(message, "name a folder; it need not exist yet"));
         }
         let list = read(&root.join(LIST))?.unwrap_or_default();
@@ -82,7 +83,7 @@ impl Folder {
             if self.is_linked(name) || read(&path)?.is_some_and(is_foreign) {
                 let message = format!(
                     "can't write {}: Highwater didn't make this file, or it was changed",
-                    path.display()
+                    terminal::name(&path)
                 );
                 let help = "nothing was written; move the file, or name a folder of its own";
                 return Err(Failure::new(message, help));

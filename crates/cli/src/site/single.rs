@@ -21,29 +21,38 @@ const TEMPLATE: &str = "single.txt";
 const PLACE: &str = "<pre id=\"scenario\"";
 const STAMP: &str = "<!-- Written by `highwater site`, checksum ";
 
+/// What a page opens with.
+#[derive(Clone, PartialEq, Debug, Default)]
+struct Scenario {
+    text: String,
+    /// What follows the text in a link to it.
+    view: String,
+}
+
 pub fn run(path: &Path, script: Option<&str>, lang: Lang, out: &mut impl Write) -> Answer {
-    let (x, name) = (texts(lang).site, path.display().to_string());
+    let (x, name) = (texts(lang).site, terminal::name(path));
     if ![".html", ".htm"].iter().any(|ending| name.to_lowercase().ends_with(ending)) {
         let help = "give the file to write a name that ends with .html, and a script with --script";
         return Err(Failure::new(format!("browsers won't open {name} as a web page"), help));
     }
-    let (text, view) = script.map(|it| scenario(it, lang)).transpose()?.unwrap_or_default();
+    let given = script.map(|it| scenario(it, lang)).transpose()?;
     let template = page::files()?.get_file(TEMPLATE).and_then(|file| file.contents_utf8());
     let template = template.ok_or_else(|| {
         let message = "this `highwater` was built with an older playground";
         Failure::new(message, "build it again with `cargo xtask binary`")
     })?;
-    let has_replaced = write(path, &fill(template, &text, &view))?;
+    let earlier = write(path, template, given.as_ref())?;
     progress::end();
     writeln!(out, "{}", x.single(&name))?;
-    if has_replaced {
-        writeln!(out, "{}", x.single_replaced)?;
+    match (earlier, given) {
+        (Some(_), None) => writeln!(out, "{}", x.single_kept)?,
+        (Some(old), Some(new)) if old.text != new.text => writeln!(out, "{}", x.single_replaced)?,
+        _ => {}
     }
     Ok(true)
 }
 
-/// The text that an argument names, and what follows that text in its link, if it is one.
-fn scenario(argument: &str, lang: Lang) -> Result<(String, String), Failure> {
+fn scenario(argument: &str, lang: Lang) -> Result<Scenario, Failure> {
     let source = source::read(argument, lang)?;
     check(&source)?;
     let text = mask(&source.text);
@@ -53,11 +62,11 @@ fn scenario(argument: &str, lang: Lang) -> Result<(String, String), Failure> {
     let link = if source.name == "<link>" { argument } else { "" };
     let others = [
         Window::of_link(link).map(|window| window.to_string()),
-        source.before.as_ref().map(|before| link::encode_before(&mask(before))),
+        source.before.as_ref().map(|before| link::encode_before(before)),
         link::decode_sweep(link).map(|axes| link::encode_sweep(&axes)),
     ];
     let others: String = others.into_iter().flatten().collect();
-    Ok((text.into_owned(), format!("{}{others}", source.view)))
+    Ok(Scenario { text: text.into_owned(), view: format!("{}{others}", source.view) })
 }
 
 fn check(source: &Source) -> Result<(), Failure> {
@@ -76,8 +85,7 @@ fn check(source: &Source) -> Result<(), Failure> {
     if play(&source.text).1.is_empty() {
         return Ok(());
     }
-    let file = source.file.as_ref().map_or("FILE".to_owned(), |_| terminal::quoted(name));
-    let help = format!("`highwater lesson {file}` shows them");
+    let help = format!("`highwater lesson {}` shows them", source.argument());
     Err(Failure::new(format!("{name} has errors, so no web page was made"), help))
 }
 
@@ -86,38 +94,48 @@ fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('\r', "&#13;").replace('\0', "<wbr>")
 }
 
-fn fill(template: &str, text: &str, view: &str) -> String {
+fn unescape(html: &str) -> String {
+    let signs = [("\r", ""), ("<wbr>", "\0"), ("&#13;", "\r"), ("&lt;", "<"), ("&quot;", "\"")];
+    let text = signs.iter().fold(html.to_owned(), |text, (code, sign)| text.replace(code, sign));
+    text.replace("&amp;", "&")
+}
+
+fn fill(template: &str, Scenario { text, view }: &Scenario) -> String {
     let view = escape(view).replace('"', "&quot;");
     // Browsers drop the first line break of the element.
     let filled = format!("{PLACE} data-view=\"{view}\">\n{}", escape(text));
     template.replacen(&format!("{PLACE}>"), &filled, 1)
 }
 
-/// The script in a file, as it is written there.
-fn script_in(page: &str) -> Option<String> {
-    let (_, rest) = page.split_once(PLACE)?.1.split_once('\n')?;
-    Some(rest.split_once("</pre>")?.0.replace('\r', "")).filter(|script| !script.is_empty())
+fn scenario_in(page: &str) -> Option<Scenario> {
+    let (tag, rest) = page.split_once(PLACE)?.1.split_once('\n')?;
+    let text = mask(&unescape(rest.split_once("</pre>")?.0)).into_owned();
+    let view = unescape(tag.split('"').nth(1)?);
+    (!text.is_empty()).then_some(Scenario { text, view })
 }
 
 fn stamp(page: &str) -> String {
     format!("{STAMP}{:08x} -->", checksum(page.as_bytes()))
 }
 
-/// Returns whether the file had another script.
-fn write(path: &Path, page: &str) -> Result<bool, Failure> {
-    let new = format!("{page}{}\n", stamp(page));
-    let Some(old) = read(path)? else {
-        return files::create(path, new.as_bytes()).map(|()| false).map_err(|it| it.about(path));
-    };
-    let text = String::from_utf8_lossy(&old);
+/// Without a new scenario, the file keeps its own. Returns the one that it had.
+fn write(path: &Path, template: &str, new: Option<&Scenario>) -> Result<Option<Scenario>, Failure> {
+    let old = read(path)?;
+    let text = String::from_utf8_lossy(old.as_deref().unwrap_or_default());
     let is_stamped = |at: usize| text[at..].trim_end() == stamp(&text[..at]);
-    if !old.is_empty() && !text.rfind(STAMP).is_some_and(is_stamped) {
+    if !text.is_empty() && !text.rfind(STAMP).is_some_and(is_stamped) {
         let reason = "`highwater site` didn't make this file, or it was changed";
-        let message = format!("can't write {}: {reason}", path.display());
+        let message = format!("can't write {}: {reason}", terminal::name(path));
         return Err(Failure::new(message, "choose another name, or delete it"));
     }
-    files::replace(path, new.as_bytes(), &old).map_err(|error| error.about(path))?;
-    Ok(script_in(&text).is_some_and(|script| Some(script) != script_in(page)))
+    let earlier = scenario_in(&text);
+    let page = fill(template, new.or(earlier.as_ref()).unwrap_or(&Scenario::default()));
+    let page = format!("{page}{}\n", stamp(&page));
+    let written = match &old {
+        Some(old) => files::replace(path, page.as_bytes(), old),
+        None => files::create(path, page.as_bytes()),
+    };
+    written.map(|()| earlier).map_err(|error| error.about(path))
 }
 
 #[cfg(test)]
@@ -125,28 +143,35 @@ mod tests {
     use super::*;
     use std::fs;
 
-    fn page(script: &str) -> String {
-        fill("<pre id=\"scenario\"></pre>\n", script, "")
+    const EMPTY: &str = "<pre id=\"scenario\"></pre>\n";
+
+    fn of(text: &str) -> Scenario {
+        Scenario { text: text.to_owned(), view: String::new() }
+    }
+
+    fn odd() -> Scenario {
+        Scenario { view: "&t=1s\">".to_owned(), ..of("\n# </pre><!-- &lt; $& \0\r") }
     }
 
     #[test]
     fn no_text_ends_the_element_that_holds_it() {
         assert_eq!(
-            fill("<pre id=\"scenario\"></pre>", "\n# </pre><!-- &lt; $& \0\r", "&t=1s\">"),
+            fill(EMPTY, &odd()),
             "<pre id=\"scenario\" data-view=\"&amp;t=1s&quot;>\">\n\
-             \n# &lt;/pre>&lt;!-- &amp;lt; $&amp; <wbr>&#13;</pre>"
+             \n# &lt;/pre>&lt;!-- &amp;lt; $&amp; <wbr>&#13;</pre>\n"
         );
     }
 
     #[test]
-    fn its_own_file_is_replaced_and_another_script_is_reported() {
+    fn a_file_keeps_its_script_until_it_gets_another() {
         let folder = tempfile::tempdir().unwrap();
         let path = &folder.path().join("a.html");
-        let replaces = |script| write(path, &page(script)).unwrap();
-        assert_eq!(["", "run 1s\n", "run 1s\n"].map(replaces), [false; 3]);
+        let had = |new: Option<Scenario>| write(path, EMPTY, new.as_ref()).unwrap();
+        assert_eq!([None, Some(odd()), None].map(had), [None, None, Some(odd())]);
         // As Git checks it out on Windows.
         fs::write(path, fs::read_to_string(path).unwrap().replace('\n', "\r\n")).unwrap();
-        assert_eq!(["run 1s\n", "run 2s\n", ""].map(replaces), [false, true, true]);
+        let other = Some(of("run 2s\n"));
+        assert_eq!([None, other.clone(), None].map(had), [Some(odd()), Some(odd()), other]);
     }
 
     #[test]
@@ -159,10 +184,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = &folder.path().join("a.html");
         for old in FILES {
-            for (new, is_another) in [(script, false), ("run 1s\n", true)] {
-                fs::write(path, old).unwrap();
-                assert_eq!(write(path, &page(new)).unwrap(), is_another);
-            }
+            fs::write(path, old).unwrap();
+            assert_eq!(write(path, EMPTY, None).unwrap().unwrap().text, script);
         }
     }
 
@@ -170,12 +193,13 @@ mod tests {
     fn a_file_stays_if_it_is_foreign_edited_or_saved_from_a_browser() {
         let folder = tempfile::tempdir().unwrap();
         let path = &folder.path().join("a.html");
-        write(path, &page("run 1s\n")).unwrap();
+        write(path, EMPTY, Some(&of("run 1s\n"))).unwrap();
         let own = fs::read_to_string(path).unwrap();
-        let changed = [own.replace("run 1s", "run 9s"), format!("{own}mine"), page("run 9s\n")];
+        let changed =
+            [own.replace("run 1s", "run 9s"), format!("{own}mine"), fill(EMPTY, &of("run 9s\n"))];
         for old in changed.iter().map(String::as_str).chain(["<p>Mine"]) {
             fs::write(path, old).unwrap();
-            assert!(write(path, &page("run 2s\n")).is_err(), "{old}");
+            assert!(write(path, EMPTY, None).is_err(), "{old}");
             assert_eq!(fs::read_to_string(path).unwrap(), old);
         }
     }

@@ -11,6 +11,7 @@ mod answers;
 mod article;
 #[cfg(unix)]
 mod cluster;
+mod defaults;
 mod documents;
 mod enums;
 mod folder;

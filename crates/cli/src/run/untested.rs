@@ -1,0 +1,72 @@
+//! A run that has checked nothing is no pass.
+
+use highwater_report::{ProducerReport, Report};
+use highwater_scenario::ast::{Comparison, Expected, Measure};
+use highwater_scenario::{Expectation, Lang, Plan, Subject};
+use std::collections::BTreeMap;
+
+/// Why a run in which no expectation failed still proves nothing, and what to do about it.
+pub fn reason(plan: &Plan, report: &Report, lang: Lang) -> Option<(String, &'static str)> {
+    let (x, schedule) = (highwater_words::texts(lang).docs, &plan.schedule);
+    if plan.expectations.is_empty() {
+        return if_empty(plan, lang);
+    }
+    if report.expects.iter().any(|expect| !expect.held) {
+        return None;
+    }
+    // The end of a fault has the fault's line, and may well come after the run.
+    let mut has_happened = BTreeMap::new();
+    for (line, action) in plan.action_lines.iter().zip(&schedule.actions) {
+        *has_happened.entry(line).or_default() |= action.at <= schedule.end;
+    }
+    if let Some((line, false)) = has_happened.into_iter().find(|(_, happened)| !happened) {
+        return Some((x.unreached(&line.to_string()), x.unreached_help));
+    }
+    let checks_risk = plan.expectations.iter().any(|it| it.measure == Measure::AtRisk);
+    plan.expectations.iter().find_map(|expectation| {
+        let (line, own) = (expectation.line.to_string(), producers(expectation, plan, report));
+        if is_about_fates(expectation.measure) && own.iter().all(|it| it.produced == 0) {
+            return Some((x.no_records(&line), x.no_records_help));
+        }
+        let worst = own.iter().map(|it| it.lost + it.at_risk).sum();
+        (!checks_risk && losses_allowed(expectation)? < worst)
+            .then(|| (x.undecided(&line), x.undecided_help))
+    })
+}
+
+/// The same for a script that describes no cluster, such as an empty file.
+pub fn if_empty(plan: &Plan, lang: Lang) -> Option<(String, &'static str)> {
+    let (x, schedule) = (highwater_words::texts(lang).docs, &plan.schedule);
+    let is_empty =
+        schedule.topics.is_empty() && schedule.actions.is_empty() && plan.expectations.is_empty();
+    is_empty.then(|| (x.nothing.to_owned(), x.nothing_help))
+}
+
+fn producers<'a>(of: &Expectation, plan: &Plan, report: &'a Report) -> Vec<&'a ProducerReport> {
+    let is_own = |(index, producer): &(usize, &ProducerReport)| match of.subject {
+        Subject::Producer(own) => *index == usize::from(own),
+        Subject::Topic(own) => *plan.schedule.topics[usize::from(own)].name == *producer.topic,
+        Subject::Program | Subject::ProgramGroup(_) => false,
+        _ => true,
+    };
+    report.producers.iter().enumerate().filter(is_own).map(|(_, producer)| producer).collect()
+}
+
+/// Whether it counts what became of records that were sent.
+fn is_about_fates(measure: Measure) -> bool {
+    measure != Measure::Produced && (measure.counts_records() || measure.counts_records_of_groups())
+}
+
+/// How many records may be lost by the end of the run, if that is what it limits.
+fn losses_allowed(expectation: &Expectation) -> Option<u64> {
+    let Expectation { measure: Measure::Lost, at: None, comparison, value, .. } = expectation
+    else {
+        return None;
+    };
+    match (comparison, value) {
+        (Comparison::Equal, Expected::Number(0)) => Some(0),
+        (Comparison::AtMost, Expected::Number(most)) => Some(*most),
+        (Comparison::Less, Expected::Number(limit)) => limit.checked_sub(1),
+        _ => None,
+    }
+}
