@@ -160,6 +160,24 @@ cases["bug franz-go 1530: late marker"] = bug("franz-go", ["1.22.2", "1.22.3"], 
   return "1.22.2 reports a false loss, 1.22.3 none";
 });
 
+// `client=franz-go` relies on this rule.
+cases["franz-go goes back a minute"] = () => {
+  const program = PROGRAMS["franz-go"]();
+  return async (bench) => {
+    const cluster = await bench.serve("one-broker.hw");
+    const start = Date.now() - 100_000;
+    const messages = range(0, 100).map((n) => ({ key: `${n}`, value: "v", partition: 0, timestamp: `${start + 1000 * n}` }));
+    const producer = await cluster.producer();
+    for (const message of messages) await producer.send({ topic, messages: [message] });
+    const reader = bench.start([...program, topic, "follow", "without-epochs"]);
+    const records = () => reader.out.split("\n").slice(0, -1).flatMap((line) => JSON.parse(line).record ?? []);
+    await until("the last record", () => records().includes(99));
+    for (const line of ["crash broker 1", `truncate ${topic}/0 to 90 on broker 1`, "start broker 1"]) await cluster.script(line);
+    await until("the repeats", () => records().lastIndexOf(89) >= 100);
+    assert.deepEqual(records().slice(100), range(39, 51));
+  };
+};
+
 // One process for each test: the subtests that are left out keep their places in a semaphore.
 for (const test of ["TestGroupETL", "TestTxnEtl"]) {
   cases[`upstream franz-go ${test}`] = () => {

@@ -205,7 +205,7 @@ impl Consumer {
     }
 
     fn handle_lost(&mut self, now: Time, lost: LostRequest) {
-        self.lose_fetch(lost);
+        self.lose_fetch(now, lost);
         self.as_member(|member, consumer| member.lose_search(consumer, lost, now));
         if let Some((place, _)) = self.asker(lost.broker, lost.correlation) {
             self.partitions[place].refused(now, self.config.retry_backoff_ms);
@@ -236,7 +236,7 @@ impl Consumer {
     }
 
     fn checks_positions(&self) -> bool {
-        self.features.consumers_check_positions && self.config.checks_positions
+        self.config.validates(&self.features)
     }
 
     /// Compares positions with the metadata, if those have changed (R9.6).
@@ -249,7 +249,11 @@ impl Consumer {
         let checks = self.checks_positions();
         for (place, partition) in self.partitions.iter_mut().enumerate() {
             if let Some(leader) = metadata.leader(place) {
+                let retry_at = partition.retry_at;
                 partition.follow_leader(leader, metadata.leader_epoch(place), checks);
+                if self.config.pauses_after_failed_fetch {
+                    partition.retry_at = retry_at;
+                }
             }
         }
     }

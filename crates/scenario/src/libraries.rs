@@ -2,9 +2,20 @@
 //! they differ from Kafka's Java clients. `clients.txt` has a section for each.
 
 use crate::ast::{Setting, Value};
+use crate::generation::{self, Generation, LATEST};
 use crate::keys::{self, Key, Typed, read_value};
 
 const SECTIONS: &str = include_str!("../clients.txt");
+
+/// Settings that older Java clients lack, and that need nothing of a broker.
+const CLIENT_ONLY: [&str; 6] = [
+    "delivery.timeout.ms",
+    "max.block.ms",
+    "metadata.recovery.strategy",
+    "reconnect.backoff.max.ms",
+    "request.timeout.ms",
+    "retry.backoff.max.ms",
+];
 
 /// What `client=` selects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -33,6 +44,27 @@ impl Library {
     pub fn of(settings: &[Setting]) -> Library {
         let name = Setting::find(settings, "client").and_then(|own| own.value.value.word());
         name.and_then(Library::find).or(Library::all().next()).expect("Java is there")
+    }
+
+    /// Whether it is Kafka's own client or wraps it, and so is as old as the script's release.
+    pub(crate) fn is_kafkas(self) -> bool {
+        matches!(self.name, "java" | "spring")
+    }
+
+    /// The release whose Java client has the defaults that this library's row leaves alone.
+    pub(crate) fn defaults_from(self, release: Generation) -> Generation {
+        if self.is_kafkas() { release } else { LATEST }
+    }
+
+    /// Whether a script can give it a setting, with brokers of `release`.
+    pub(crate) fn takes(self, key: &Key, release: Generation) -> bool {
+        release.has(key) || !self.is_kafkas() && CLIENT_ONLY.contains(&key.name)
+    }
+
+    /// Whether brokers of `release` are new enough for its use of a KIP.
+    pub(crate) fn can_use(self, kip: &str, release: Generation) -> bool {
+        let oldest = |name| generation::find(name).expect("the table names releases").version();
+        self.pairs("needs").all(|(own, name)| own != kip || oldest(name) <= release.version())
     }
 
     /// Internal: whether the library has nothing for a setting, or doesn't implement a KIP.

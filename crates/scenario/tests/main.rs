@@ -4,6 +4,7 @@ mod building;
 mod controls;
 mod groups;
 mod kafka;
+mod libraries;
 mod links;
 mod network;
 mod notes;

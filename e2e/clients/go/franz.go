@@ -2,9 +2,12 @@ package main
 
 import (
 	"context"
+	"os"
+	"slices"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kversion"
 )
 
 type franz struct {
@@ -73,7 +76,11 @@ func (f *franz) end(commit bool, offset int64) {
 
 func (*franz) read(each func(int64, record) bool) {
 	first := map[string]map[int32]kgo.Offset{topic: {0: kgo.NewOffset().AtStart()}}
-	consumer := newFranz(kgo.ConsumePartitions(first), kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+	options := []kgo.Opt{kgo.ConsumePartitions(first), kgo.FetchIsolationLevel(kgo.ReadCommitted())}
+	if slices.Contains(os.Args, "without-epochs") {
+		options = append(options, kgo.MaxVersions(kversion.V2_0_0()))
+	}
+	consumer := newFranz(options...)
 	defer consumer.Close()
 	for {
 		for _, r := range poll(context.Background(), consumer) {

@@ -150,6 +150,5 @@ pub(crate) fn borrowed(schedule: &Schedule, names: &Names) -> impl Iterator<Item
 /// A library other than Kafka's own with which a consumer may read from a follower.
 pub(crate) fn other_follower_reads(schedule: &Schedule) -> Option<&'static str> {
     let configs = schedule.consumers.iter().map(|spec| &spec.config);
-    let mut libraries = configs.filter(|it| it.client_rack.is_some()).map(|it| it.client);
-    libraries.find(|name| !matches!(*name, "java" | "spring"))
+    configs.filter(|it| it.client_rack.is_some()).find(|it| !it.is_of_release).map(|it| it.client)
 }

@@ -103,8 +103,7 @@ impl Why<'_> {
 
     pub(super) fn can_check_positions(&self, consumer: NodeId) -> bool {
         let spec = self.run.consumer_index(consumer).map(|it| &self.run.schedule().consumers[it]);
-        self.features().consumers_check_positions
-            && spec.is_some_and(|it| it.config.checks_positions)
+        spec.is_some_and(|it| it.config.validates(self.features()))
     }
 
     /// Whether a consumer compared its position at a time with the leader's log (R9.6, R10.22).
@@ -124,6 +123,7 @@ impl Why<'_> {
     }
 
     /// `auto.offset.reset`, unless the consumer's library goes to the log start whatever it says.
+    /// franz-go's default has no word in Kafka, so it has the library's own.
     pub(super) fn policy_after_retention(
         &self,
         consumer: NodeId,
@@ -131,8 +131,12 @@ impl Why<'_> {
         time: Time,
     ) -> Option<Setting> {
         let config = &self.run.schedule().consumers[self.run.consumer_index(consumer)?].config;
-        let is_ignored = config.waits_for_offset && self.log_start(id, time) > Some(position);
-        Setting::reset_policy(self.run, consumer).filter(|_| !is_ignored)
+        let has_expired = self.log_start(id, time) > Some(position);
+        let mut policy = Setting::reset_policy(self.run, consumer)?;
+        if config.goes_back_a_minute && !has_expired && policy.value == Value::Word("earliest") {
+            policy.value = Value::Word("RewindOffset(time.Minute)");
+        }
+        (!(config.waits_for_offset && has_expired)).then_some(policy)
     }
 
     /// That retention had deleted the record at an offset by a time.

@@ -68,6 +68,10 @@ impl Broker {
                 }
                 ListOffsetsTimestamp::Latest => log.high_watermark(),
                 ListOffsetsTimestamp::LastStable => log.last_stable_offset(),
+                ListOffsetsTimestamp::Since(time) => {
+                    let first = log.segments.first_since(time).unwrap_or(log.high_watermark());
+                    first.min(log.high_watermark()).max(log.log_start_offset())
+                }
             };
             Ok((offset, p.leader_epoch))
         });

@@ -49,11 +49,12 @@ impl BrokerInfo {
         };
         let config = &self.config;
         let needs_sizes = config.disk_size > 0 || config.log_recovery_rate > 0;
-        (self.deletes_segments || needs_sizes).then(|| Retention {
+        (self.deletes_segments || needs_sizes || config.indexes_times).then(|| Retention {
             time: limit(ConfigKey::RetentionMs).map_or(config.log_retention_ms, Micros),
             bytes: limit(ConfigKey::RetentionBytes).unwrap_or(config.log_retention_bytes),
             segment_time: set(ConfigKey::SegmentMs).map_or(config.log_roll_ms, Micros),
             segment_bytes: set(ConfigKey::SegmentBytes).unwrap_or(config.log_segment_bytes),
+            indexes_times: config.indexes_times,
         })
     }
 

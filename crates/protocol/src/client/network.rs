@@ -28,6 +28,10 @@ pub struct NetworkConfig {
     pub rebootstraps: bool,
     /// Whether it connects to every broker as soon as it knows them.
     pub connects_to_all: bool,
+    /// Whether it goes to the leader that an error names.
+    pub takes_hints: bool,
+    /// Whether it may ask for metadata where a request has just timed out.
+    pub asks_silent_broker: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -60,6 +64,8 @@ pub struct NetworkClient {
     pub(super) connections: Vec<BrokerConnection>,
     pub metadata: Metadata,
     pub(super) updating: Option<BrokerIndex>,
+    /// The only broker that it asks for metadata, and how many more timeouts it waits there.
+    pub(super) insists: Option<(BrokerIndex, u8)>,
     /// Requests of the owner that will not be answered, for it to take.
     pub lost: VecDeque<LostRequest>,
     pub(super) timers: TimerTable<3>,
@@ -88,6 +94,7 @@ impl NetworkClient {
             connections,
             metadata,
             updating: None,
+            insists: None,
             lost: VecDeque::new(),
             timers: TimerTable::default(),
             rng: SplitMix64::new(seed),
@@ -106,6 +113,7 @@ impl NetworkClient {
 
     /// Takes a leader hint in a broker's refusal (KIP-951).
     pub fn take_hint(&mut self, partition: usize, hint: Option<LeaderAndEpoch>) {
+        let hint = hint.filter(|_| self.config.takes_hints);
         if let Some(LeaderAndEpoch { leader: Some(leader), leader_epoch }) = hint {
             let broker = self.index_of(leader);
             self.metadata.update_leadership(partition, broker, leader_epoch);
@@ -143,7 +151,7 @@ impl NetworkClient {
                 self.connections[at].opened();
             }
             (Purpose::Metadata, Message::MetadataResponse(response)) => {
-                self.updating = None;
+                (self.updating, self.insists) = (None, None);
                 self.take_metadata(response, out);
             }
             (purpose, message) => {
@@ -156,6 +164,7 @@ impl NetworkClient {
     /// The other side, or the network, closed `connection`, or it could not be opened.
     pub fn disconnected(&mut self, connection: Connection, out: &mut Outbox) {
         if let Some(at) = self.connections.iter().position(|c| c.is(connection)) {
+            self.insists.take_if(|(broker, _)| broker.position() == at);
             self.drop_connection(at, out);
         }
     }
@@ -180,6 +189,9 @@ impl NetworkClient {
             out.emit(Event::RequestTimedOut { peer });
             out.close(self.connections[at].name(self.id, self.thread));
             self.drop_connection(at, out);
+            if self.config.asks_silent_broker {
+                self.choose_after_timeout(BrokerIndex(at as u16), now);
+            }
         }
     }
 

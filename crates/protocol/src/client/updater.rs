@@ -7,6 +7,12 @@ use crate::io::Outbox;
 use crate::message::{MetadataRequest, MetadataResponse};
 use crate::time::Time;
 
+/// Sarama waits for two handshakes and then for its request, before it asks another broker.
+const SILENT_TIMEOUTS: u8 = 3;
+
+/// Go iterates a small map from a random one of this many slots, which it fills in order.
+const MAP_SLOTS: u32 = 8;
+
 impl NetworkClient {
     /// Asks for metadata if they are due and somebody can be asked.
     pub fn maybe_update_metadata(&mut self, out: &mut Outbox) {
@@ -40,7 +46,12 @@ impl NetworkClient {
         let now = out.now();
         // From here on something else wakes the client: an answer, a disconnect, a reconnect.
         self.timers.stop(Timer::Metadata as usize);
-        let Some(broker) = self.least_loaded(now).or_else(|| self.rebootstrap(now)) else {
+        if let Some((broker, _)) = self.insists.filter(|(broker, _)| !self.can_send(*broker)) {
+            self.ready(broker, out);
+            return;
+        }
+        let chosen = self.insists.map(|(broker, _)| broker).or_else(|| self.least_loaded(now));
+        let Some(broker) = chosen.or_else(|| self.rebootstrap(now)) else {
             return;
         };
         if self.can_send(broker) {
@@ -51,6 +62,22 @@ impl NetworkClient {
         {
             self.connect(broker, out);
         }
+    }
+
+    /// Sarama asks the first broker in its map for metadata, even the `silent` one (R2.32).
+    pub(super) fn choose_after_timeout(&mut self, silent: BrokerIndex, now: Time) {
+        // It connects again at once, so no batch uses up a retry meanwhile.
+        self.connections[silent.position()].state = State::Disconnected { until: now };
+        self.insists = match self.insists {
+            Some((broker, left)) if broker == silent => (left > 1).then_some((broker, left - 1)),
+            Some(other) => Some(other),
+            None => {
+                let brokers = &self.metadata.brokers;
+                let slot = self.rng.below(MAP_SLOTS.max(brokers.len() as u32)) as usize;
+                let first = brokers.get(slot).or(brokers.first());
+                (first == Some(&silent)).then_some((silent, SILENT_TIMEOUTS))
+            }
+        };
     }
 
     /// A broker that can be asked what any broker knows. If there is none, it connects to one.

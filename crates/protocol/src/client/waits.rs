@@ -36,7 +36,8 @@ impl NetworkClient {
             return Wait::new(WaitKind::MetadataAge, self.id).until(age);
         }
         let can_ask = self.metadata.brokers.iter().any(|broker| self.can_send(*broker));
-        match self.updating.or_else(|| self.brokers().find(is_connecting).filter(|_| !can_ask)) {
+        let asked = self.updating.or(self.insists.map(|(broker, _)| broker));
+        match asked.or_else(|| self.brokers().find(is_connecting).filter(|_| !can_ask)) {
             Some(broker) => Wait { kind: WaitKind::Metadata, ..self.wait_for(Some(broker), now) },
             None => Wait::new(WaitKind::Metadata, self.id).on(&self.known_brokers()),
         }

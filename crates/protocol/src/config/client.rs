@@ -67,6 +67,14 @@ config! {
         connects_to_all: bool = false,
         /// The client library whose defaults these are. No rule reads it.
         client: &'static str = "java",
+        /// Whether it is Kafka's own client, and so as old as the release that is simulated.
+        is_of_release: bool = true,
+        /// Whether it goes to the leader that an error names (KIP-951, R2.3).
+        takes_hints: bool = true,
+        /// Whether it may ask for metadata where a request has just timed out (R2.32).
+        asks_silent_broker: bool = false,
+        /// Whether a partition has one request in flight, however many a connection has (R2.35).
+        mutes_partitions: bool = false,
         /// Whether a missing leader or a refused connection uses up one of the `retries`, unless it
         /// is idempotent.
         counts_unsent_attempts: bool = false,
@@ -148,7 +156,7 @@ macro_rules! network {
                 max_in_flight: usize,
                 features: &Features,
             ) -> NetworkConfig {
-                let longest = match features.exponential_backoff {
+                let longest = match features.exponential_backoff || !self.is_of_release {
                     true => self.retry_backoff_max_ms,
                     false => self.retry_backoff_ms, // always the same, before KIP-580
                 };
@@ -163,6 +171,8 @@ macro_rules! network {
                     metadata_max_age: self.metadata_max_age_ms,
                     rebootstraps: self.rebootstraps,
                     connects_to_all: self.connects_to_all,
+                    takes_hints: self.takes_hints,
+                    asks_silent_broker: self.asks_silent_broker,
                 }
             }
         })*
@@ -223,6 +233,16 @@ config! {
         connects_to_all: bool = false,
         /// As [`ProducerConfig::client`].
         client: &'static str = "java",
+        /// As [`ProducerConfig::is_of_release`].
+        is_of_release: bool = true,
+        /// As [`ProducerConfig::takes_hints`].
+        takes_hints: bool = true,
+        /// As [`ProducerConfig::asks_silent_broker`].
+        asks_silent_broker: bool = false,
+        /// Whether it waits `retry.backoff.ms` after a failed fetch, even for a new leader (R9.9).
+        pauses_after_failed_fetch: bool = false,
+        /// Whether `earliest` goes back one minute after a truncation that it can't locate (R9.7).
+        goes_back_a_minute: bool = false,
         /// Whether it checks its position against a new leader's log, where Kafka can (KIP-320).
         checks_positions: bool = true,
         /// Whether it waits for the log to reach a position beyond its end, instead of resetting.
@@ -281,6 +301,13 @@ config! {
         closes_after_fetch: bool = false,
         /// Whether the application closes it when a poll throws. Not a Kafka setting.
         closes_after_error: bool = false,
+    }
+}
+
+impl ConsumerConfig {
+    /// Whether it checks its position against a new leader's log (R9.6).
+    pub fn validates(&self, features: &Features) -> bool {
+        self.checks_positions && (features.consumers_check_positions || !self.is_of_release)
     }
 }
 

@@ -131,7 +131,7 @@ features! {
         ignores_newer_batches,
         /// A reassignment is complete once the added replicas are in the ISR (KAFKA-19975, R6.40).
         reassignment_needs_added_only,
-        /// Retries back off exponentially (KIP-580, R2.31).
+        /// The Java client's retries back off exponentially (KIP-580, R2.31).
         exponential_backoff,
         // What came before KRaft (docs/protocol/7-zookeeper.md).
         /// The controllers keep a metadata log of their own (KIP-500); without it ZooKeeper keeps
@@ -179,7 +179,7 @@ features! {
         /// Fetch, ListOffsets and OffsetsForLeaderEpoch carry the leader epoch, and are refused in
         /// another (KIP-320, R3.6).
         requests_fenced_by_leader_epoch,
-        /// A consumer checks its position against a new leader's log (KIP-320, R9.6).
+        /// Java's consumer checks its position against a new leader's log (KIP-320, R9.6).
         consumers_check_positions,
         /// The latest offset is not told before the high watermark is at the epoch's start
         /// (KIP-207, R9.5).

@@ -119,14 +119,18 @@ impl Consumer {
     }
 
     /// A fetch will not be answered: whoever was preferred is not any more.
-    pub(super) fn lose_fetch(&mut self, lost: LostRequest) {
+    pub(super) fn lose_fetch(&mut self, now: Time, lost: LostRequest) {
         let Some(fetch) = self.fetches.get_mut(lost.broker.position()) else { return };
         if fetch.correlation != Some(lost.correlation) {
             return;
         }
         fetch.correlation = None;
         for (place, _) in fetch.partitions.drain(..) {
-            self.partitions[usize::from(place)].preferred = None;
+            let partition = &mut self.partitions[usize::from(place)];
+            partition.preferred = None;
+            if self.config.pauses_after_failed_fetch {
+                partition.retry_at = now + self.config.retry_backoff_ms;
+            }
         }
     }
 
@@ -191,6 +195,7 @@ impl Consumer {
         }
         let Some(last) = outcome.records.last() else { return };
         debug_assert!(last.next_offset() <= outcome.high_watermark, "only committed data (I14)");
+        partition.last_read = Some(out.now());
         let filters = self.config.filters_transactions;
         let kind = |batch: &RecordBatch| if filters { batch.kind } else { BatchKind::Data };
         if self.member.is_some() {
@@ -240,6 +245,7 @@ impl Consumer {
             }
             ErrorCode::OffsetOutOfRange => {
                 if partition.position.offset == offset {
+                    partition.last_read.take_if(|_| offset < outcome.log_start_offset);
                     self.reset(place, out);
                 }
             }

@@ -50,7 +50,9 @@ pub(super) struct Partition {
     pub resumes: bool,
     /// Whether a poll has returned records since the position was set.
     pub was_read: bool,
-    /// The position behind the last of those records, before any markers.
+    /// When a fetch last brought records.
+    pub last_read: Option<Time>,
+    /// The position behind the last of the polled records, before any markers.
     pub after_record: Option<CommittedOffset>,
     /// What a member's next commit will say, and the offset of its last successful one.
     pub stored: Option<CommittedOffset>,
@@ -78,6 +80,7 @@ impl Partition {
             buffer: VecDeque::new(),
             resumes: false,
             was_read: false,
+            last_read: None,
             after_record: None,
             stored: None,
             committed: None,

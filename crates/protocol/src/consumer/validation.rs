@@ -12,7 +12,11 @@ use crate::message::{
     IsolationLevel, ListOffsetsRequest, ListOffsetsResponse, ListOffsetsTimestamp, Message,
     OffsetsForLeaderEpochRequest, OffsetsForLeaderEpochResponse,
 };
+use crate::time::{Micros, Time};
 use crate::types::UNKNOWN_EPOCH;
+
+/// How far franz-go goes back from the last record that it has read (`RewindOffset`).
+const REWIND: Micros = Micros::from_secs(60);
 
 impl Consumer {
     /// Asks for what positions need before they can be read from.
@@ -151,7 +155,13 @@ impl Consumer {
     pub(super) fn reset(&mut self, place: usize, out: &mut Outbox) {
         let partition = &mut self.partitions[place];
         match self.config.auto_offset_reset {
-            AutoOffsetReset::Earliest => partition.await_reset(ListOffsetsTimestamp::Earliest),
+            AutoOffsetReset::Earliest => {
+                let last_read = partition.last_read.filter(|_| self.config.goes_back_a_minute);
+                let since = last_read.and_then(|time| time.0.checked_sub(REWIND.0)).map(Time);
+                partition.await_reset(
+                    since.map_or(ListOffsetsTimestamp::Earliest, ListOffsetsTimestamp::Since),
+                );
+            }
             AutoOffsetReset::Latest => partition.await_reset(ListOffsetsTimestamp::Latest),
             AutoOffsetReset::None => {
                 partition.fail();
@@ -184,13 +194,14 @@ impl Consumer {
         }
         // Without an epoch of its own the position is not validated.
         let offset_epoch = UNKNOWN_EPOCH;
-        partition.seek(FetchPosition {
-            offset: response.offset,
-            offset_epoch,
-            leader,
-            leader_epoch,
-        });
-        out.emit(Event::PositionReset { partition: partition.id, to: response.offset });
+        let offset = match partition.state {
+            FetchState::AwaitReset(ListOffsetsTimestamp::Since(_)) => {
+                response.offset.min(partition.position.offset)
+            }
+            _ => response.offset,
+        };
+        partition.seek(FetchPosition { offset, offset_epoch, leader, leader_epoch });
+        out.emit(Event::PositionReset { partition: partition.id, to: offset });
         self.as_member(|member, consumer| member.position_was_reset(consumer, place));
         if response.leader_epoch > leader_epoch {
             // Somebody has led since whom the metadata do not know.

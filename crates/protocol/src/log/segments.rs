@@ -4,6 +4,9 @@
 use crate::time::{Micros, Time};
 use crate::types::Offset;
 
+/// The least time between two entries of the time index.
+const INDEX_INTERVAL: Micros = Micros::from_secs(1);
+
 /// When a topic's segments are closed, and when they are deleted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Retention {
@@ -15,6 +18,8 @@ pub struct Retention {
     pub segment_time: Micros,
     /// `segment.bytes`.
     pub segment_bytes: u64,
+    /// Whether the log keeps a time index.
+    pub indexes_times: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -25,6 +30,8 @@ pub(crate) struct Segments {
     rolled: Offset,
     /// The recovery point in the checkpoint file (R8.6).
     recovery_point: Offset,
+    /// Where each stretch of [`INDEX_INTERVAL`] begins, and the time of its first batch.
+    time_index: Vec<(Offset, i64)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -51,6 +58,10 @@ impl Segments {
         time: i64,
         by: &Retention,
     ) {
+        let is_recent = |(_, first): &(Offset, i64)| between(*first, time) < INDEX_INTERVAL;
+        if by.indexes_times && !self.time_index.last().is_some_and(is_recent) {
+            self.time_index.push((start, time));
+        }
         let has_room = |active: &&mut Segment| {
             active.bytes + bytes <= by.segment_bytes
                 && between(active.first, time) <= by.segment_time
@@ -65,6 +76,13 @@ impl Segments {
                 self.rolled = start;
             }
         }
+    }
+
+    /// The first record from `time` on, or one up to [`INDEX_INTERVAL`] older.
+    pub fn first_since(&self, time: Time) -> Option<Offset> {
+        let is_older =
+            |(_, first): &(Offset, i64)| between(*first, time.0.cast_signed()) >= INDEX_INTERVAL;
+        self.time_index.get(self.time_index.partition_point(is_older)).map(|(offset, _)| *offset)
     }
 
     pub fn bytes(&self) -> u64 {
@@ -97,6 +115,7 @@ impl Segments {
     pub fn truncate(&mut self, to: Offset) {
         (self.rolled, self.recovery_point) = (self.rolled.min(to), self.recovery_point.min(to));
         self.all.retain(|segment| segment.start < to);
+        self.time_index.retain(|(offset, _)| *offset < to);
         if let Some(last) = self.all.last_mut().filter(|last| last.end > to) {
             last.bytes = last.bytes / (last.end - last.start) as u64 * (to - last.start) as u64;
             last.end = to;
@@ -133,6 +152,7 @@ mod tests {
         bytes: u64::MAX,
         segment_time: Micros::FOREVER,
         segment_bytes: 300,
+        indexes_times: true,
     };
 
     /// Ten records of 100 bytes, one every microsecond: segments end at 3, 6, 9 and 10.
@@ -149,6 +169,17 @@ mod tests {
         let expired = [7, 8, 11, 100].map(|now| segments().expired(10, Time(now), &by));
         assert_eq!(expired, [None, Some(3), Some(6), Some(10)]);
         assert_eq!(segments().expired(8, Time(100), &by), Some(6), "below the high watermark");
+    }
+
+    /// R9.7.
+    #[test]
+    fn a_search_by_time_skips_no_record() {
+        let mut segments = Segments::default();
+        (0..10).for_each(|i| segments.append((i, i + 1), 100, i * 500_000, &NEVER));
+        segments.truncate(7);
+        let found =
+            [0, 1_000, 2_400, 3_900, 4_000].map(|ms| segments.first_since(Time(ms * 1_000)));
+        assert_eq!(found, [Some(0), Some(2), Some(4), Some(6), None]);
     }
 
     #[test]

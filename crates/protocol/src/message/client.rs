@@ -187,6 +187,8 @@ pub enum ListOffsetsTimestamp {
     Latest,
     /// -1 with `read_committed`: the last stable offset (R11.7).
     LastStable,
+    /// The first record from this time on, or else the high watermark (R9.7).
+    Since(crate::time::Time),
 }
 
 /// Asks for the earliest or latest offset of a partition.

@@ -122,7 +122,7 @@ impl Producer {
 
     /// Whether the partition waits for its only request in flight (`max.in.flight=1`, R2.35).
     pub(super) fn is_muted(&self, place: usize) -> bool {
-        self.config.max_in_flight_requests_per_connection == 1
+        (self.config.max_in_flight_requests_per_connection == 1 || self.config.mutes_partitions)
             && !self.partitions[place].in_flight.is_empty()
     }
 

@@ -5,7 +5,8 @@ use super::settings::{Read, given};
 use super::{Lowering, apply};
 use crate::ast::{ClientLine, Setting, Statement};
 use crate::diagnostic::{Problem, Thing};
-use crate::keys::{self, Kind, Levels, Typed};
+use crate::generation::LATEST;
+use crate::keys::{self, Key, Kind, Levels, Typed};
 use crate::libraries::Library;
 use crate::span::Span;
 use highwater_protocol::config::{ConsumerConfig, ProducerConfig};
@@ -60,18 +61,16 @@ impl Lowering<'_> {
         }
         config.bumps_epochs = !library.lacks("KIP-890");
         config.sends_generation = !library.lacks("KIP-447");
-        config.sends_in_one_thread = is_kafkas(library.name);
-        config.calls_time_out = is_kafkas(library.name) && self.features.transaction_calls_time_out;
+        config.is_of_release = library.is_kafkas();
+        config.sends_in_one_thread = library.is_kafkas();
+        config.calls_time_out = library.is_kafkas() && self.features.transaction_calls_time_out;
         self.make_transactional(&mut config, line, &reads);
         self.note_input(line, &reads);
         if config.enable_idempotence && given(&reads, IN_FLIGHT).is_none() {
             let in_flight = &mut config.max_in_flight_requests_per_connection;
             *in_flight = IDEMPOTENT_IN_FLIGHT_MAX.min(*in_flight);
         }
-        if given(&reads, "reconnect.backoff.max.ms").is_none() && reconnect_is_given(&reads) {
-            config.reconnect_backoff_max_ms = config.reconnect_backoff_ms;
-        }
-        if is_kafkas(library.name) {
+        if library.is_kafkas() {
             config.expires_in_queue = !self.features.producers_have_delivery_timeout;
             config.fails_at_gap = !self.features.producers_retry_after_gap;
             config.hides_timeouts = !self.features.producers_report_timeouts;
@@ -137,8 +136,16 @@ impl Lowering<'_> {
             config.setting(&rule).map(|field| field.set(on.into()));
         }
         self.join_group(&mut config, &reads);
-        if given(&reads, "reconnect.backoff.max.ms").is_none() && reconnect_is_given(&reads) {
-            config.reconnect_backoff_max_ms = config.reconnect_backoff_ms;
+        config.is_of_release = library.is_kafkas();
+        if !library.is_kafkas() {
+            config.checks_positions &= match self.written.contains(&"consumers-check-positions") {
+                true => self.features.consumers_check_positions,
+                false => library.can_use("KIP-320", self.generation),
+            };
+        }
+        config.goes_back_a_minute &= given(&reads, "auto.offset.reset").is_none();
+        for broker in &mut self.brokers {
+            broker.config.indexes_times |= config.goes_back_a_minute;
         }
         let name = line.name.value.clone();
         self.consumers.push(ConsumerSpec { name, topic, partition, config, start: start(line) });
@@ -177,12 +184,26 @@ impl Lowering<'_> {
             }
         }
         let mut defaults =
-            if is_kafkas(library.name) { self.older_defaults(level) } else { Vec::new() };
+            if library.is_kafkas() { self.older_defaults(level) } else { Vec::new() };
         let is_member = level == Levels::CONSUMER && Setting::find(&settings, "group.id").is_some();
         let in_group = library.defaults("member").filter(|_| is_member);
         let own = library.defaults(level.words()[0]).chain(in_group);
         defaults.extend(own.map(|(key, value)| Read { key, value, span: Span::default() }));
-        (library, defaults, self.read_settings(&settings, level))
+        let reads = self.read_own(library, settings, level);
+        defaults.extend(constant_backoffs(&defaults, &reads));
+        (library, defaults, reads)
+    }
+
+    /// Another library has some settings that the release's own client lacks.
+    fn read_own(&mut self, library: Library, settings: Vec<Setting>, level: Levels) -> Vec<Read> {
+        let release = self.generation;
+        let is_newer = |key: &Key| !release.has(key) && library.takes(key, release);
+        let (newer, others): (Vec<_>, Vec<_>) =
+            settings.into_iter().partition(|it| keys::find(&it.key.value).is_some_and(is_newer));
+        self.generation = LATEST;
+        let newer = self.read_settings(&newer, level);
+        self.generation = release;
+        [newer, self.read_settings(&others, level)].concat()
     }
 
     /// The topic that a client works with, and its partition if it keeps to one.
@@ -257,7 +278,7 @@ impl Lowering<'_> {
             }
         }
         if config.max_in_flight_requests_per_connection > IDEMPOTENT_IN_FLIGHT_MAX {
-            if asked || self.features.many_in_flight_are_refused || !is_kafkas(config.client) {
+            if asked || self.features.many_in_flight_are_refused || !config.is_of_release {
                 self.sink.report(at(IN_FLIGHT), Problem::IdempotenceNeedsFewInFlight);
             } else if std::mem::take(&mut config.enable_idempotence) {
                 self.sink.report(at(IN_FLIGHT), Problem::IdempotenceTurnedOff); // R2.44
@@ -287,15 +308,18 @@ fn asks_for_guarantee(setting: &Setting) -> bool {
         && !is_off
 }
 
-/// Whether a library is Kafka's own client or wraps it, and so is as old as the script's release.
-fn is_kafkas(library: &str) -> bool {
-    matches!(library, "java" | "spring")
-}
-
-/// Kafka's own rule (class `CommonClientConfigs`): a pause before connecting again that is given
-/// alone is the longest too.
-fn reconnect_is_given(reads: &[Read]) -> bool {
-    given(reads, "reconnect.backoff.ms").is_some()
+/// The maximum of each backoff that a script gives alone, and that doesn't grow then. That is Kafka's
+/// rule for connecting again (class `CommonClientConfigs`), and some libraries' rule for retries.
+fn constant_backoffs(defaults: &[Read], reads: &[Read]) -> Vec<Read> {
+    let default = |key| given(defaults, key).map(|read| read.value.number());
+    let first = default("retry.backoff.ms").unwrap_or(ProducerConfig::default().retry_backoff_ms.0);
+    let mut constant = vec![("reconnect.backoff.ms", "reconnect.backoff.max.ms")];
+    if default("retry.backoff.max.ms") == Some(first) {
+        constant.push(("retry.backoff.ms", "retry.backoff.max.ms"));
+    }
+    let longest =
+        |(first, longest)| Some(Read { key: keys::find(longest)?, ..given(reads, first)?.clone() });
+    constant.into_iter().filter_map(longest).collect()
 }
 
 fn start(line: &ClientLine) -> Time {

@@ -7,6 +7,7 @@ use crate::ast::Setting;
 use crate::diagnostic::Problem;
 use crate::generation::name_of;
 use crate::keys::{self, Key, Levels, Occasion, Typed, Unsimulated, read_value};
+use crate::libraries::Library;
 use crate::span::{Span, Spanned};
 use highwater_protocol::{Micros, Time, order};
 use highwater_sim::Action;
@@ -177,7 +178,13 @@ impl Lowering<'_> {
         if let Some(first) = harmless.first() {
             self.report(first.span, Problem::HarmlessKeys { keys: names.join(", ") });
         }
-        let missing = keys::all().filter(|key| !self.generation.has(key));
+        let producers = self.producers.iter().map(|spec| spec.config.client);
+        let clients = producers.chain(self.consumers.iter().map(|spec| spec.config.client));
+        let libraries: Vec<Library> = clients.filter_map(Library::find).collect();
+        let is_taken = |key| {
+            !libraries.is_empty() && libraries.iter().all(|it| it.takes(key, self.generation))
+        };
+        let missing = keys::all().filter(|key| !self.generation.has(key) && !is_taken(*key));
         self.environment.omitted.not_in_release = missing.map(|key| key.name).collect();
         let older =
             self.generation.older_defaults(Levels::ANY).into_iter().map(|(key, _)| key.name);

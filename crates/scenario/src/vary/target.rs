@@ -67,7 +67,8 @@ impl Target {
             return found.cloned().map(Target::Length).ok_or_else(lines);
         }
         let (owner, key) = name.split_once(':').map_or((None, name), |(it, key)| (Some(it), key));
-        let found = match (name, keys::find(key).filter(|key| plan.generation.has(key))) {
+        let missing = &plan.schedule.environment.omitted.not_in_release;
+        let found = match (name, keys::find(key).filter(|key| !missing.contains(&key.name))) {
             ("seed", _) => Some(Target::Seed),
             ("kafka", _) => Some(Target::Release),
             (_, key) => key.and_then(|key| setting(&compiled.script, plan, owner, key)),

@@ -49,7 +49,7 @@ impl Broker {
             ListOffsetsTimestamp::Latest | ListOffsetsTimestamp::LastStable => {
                 state.asks = Some(Question::Offset(ListOffsetsTimestamp::Earliest))
             }
-            ListOffsetsTimestamp::Earliest => {
+            ListOffsetsTimestamp::Earliest | ListOffsetsTimestamp::Since(_) => {
                 if response.offset > end {
                     cut(partition, &mut self.deleted, out, |partition| {
                         partition.restart_at(response.offset)

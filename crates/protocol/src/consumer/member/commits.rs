@@ -1,7 +1,7 @@
 //! Committing offsets, and starting from committed ones (R10.20, R10.22).
 
 use super::Member;
-use super::link::backoff;
+use super::link::commit_backoff;
 use super::membership::{Phase, is_classic};
 use crate::config::{AutoOffsetReset, CommitMode};
 use crate::consumer::Consumer;
@@ -114,7 +114,7 @@ impl Member {
         if config.commit != CommitMode::Automatic {
             return commits.next_automatic = None;
         }
-        commits.start_interval(now + config.auto_commit_interval_ms.max(backoff(consumer)));
+        commits.start_interval(now + config.auto_commit_interval_ms.max(commit_backoff(consumer)));
         let offsets = offsets(consumer);
         commits.unsent = (!offsets.is_empty()).then_some(Commit { offsets, is_awaited: false });
     }
@@ -166,7 +166,7 @@ impl Member {
             if commit.is_awaited {
                 commits.unsent = Some(commit);
             } else if consumer.config.commit == CommitMode::Automatic {
-                commits.start_interval(out.now() + backoff(consumer));
+                commits.start_interval(out.now() + commit_backoff(consumer));
                 commits.is_retrying = true;
                 if !std::mem::replace(&mut commits.is_failing, true) {
                     out.emit(Event::CommitFailed { error: ErrorCode::CoordinatorNotAvailable });

@@ -330,3 +330,12 @@ const MIN_BACKOFF: Micros = Micros::from_millis(1);
 pub(super) fn backoff(consumer: &Consumer) -> Micros {
     consumer.config.retry_backoff_ms.max(MIN_BACKOFF)
 }
+
+/// The pause before the next automatic commit. A timer in the background keeps its interval.
+pub(super) fn commit_backoff(consumer: &Consumer) -> Micros {
+    let config = &consumer.config;
+    match config.commits_in_background {
+        true => config.retry_backoff_ms.min(config.auto_commit_interval_ms).max(MIN_BACKOFF),
+        false => backoff(consumer),
+    }
+}

@@ -49,6 +49,15 @@ impl<'a> Source<'a> {
         Some(&self.text[last.value.span.range()])
     }
 
+    fn library_of(&self, owner: &Owner) -> Library {
+        Library::of(self.places_of(owner).first().map_or(&[], |place| place.settings))
+    }
+
+    /// Whether the owner can have a setting in the script's release.
+    pub fn takes(&self, owner: &Owner, key: &keys::Key) -> bool {
+        self.library_of(owner).takes(key, self.plan.generation)
+    }
+
     /// The value that holds if the owner has none of its own; `None` if that is no single value.
     #[doc(hidden)]
     pub fn inherited(&self, owner: &Owner, key: &str) -> Option<&'a str> {
@@ -58,14 +67,14 @@ impl<'a> Source<'a> {
             Owner::Link(..) => return None,
             Owner::Cluster | Owner::Topic(_) => &[],
         };
-        let library =
-            Library::of(self.places_of(owner).first().map_or(&[], |place| place.settings));
+        let library = self.library_of(owner);
         let mut defaults = roles.iter().flat_map(|role| library.written_defaults(role));
         let of_library = defaults.find(|(own, _)| *own == key).map(|(_, value)| value);
         let key = if key == "max.message.bytes" { "message.max.bytes" } else { key };
         let of_cluster =
             matches!(owner, Owner::Topic(_)).then(|| self.written(&Owner::Cluster, key));
-        let of_kafka = || Some(self.plan.generation.default_of(keys::find(key)?));
+        let of_kafka =
+            || Some(library.defaults_from(self.plan.generation).default_of(keys::find(key)?));
         of_library.or(of_cluster.flatten()).or_else(of_kafka).filter(|value| *value != "-")
     }
 

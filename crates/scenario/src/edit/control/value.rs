@@ -30,7 +30,8 @@ impl Source<'_> {
             Control::RequestTimeout => {
                 // In librdkafka, the setting of this name is the leader's wait.
                 let config = &self.producer_spec(of)?.config;
-                Some(in_seconds(config.ack_timeout_ms.unwrap_or(config.request_timeout_ms)))
+                let leaders = config.ack_timeout_ms.filter(|_| config.client == "librdkafka");
+                Some(in_seconds(leaders.unwrap_or(config.request_timeout_ms)))
             }
             Control::Racks => Some(self.rack_names().len().to_string()),
             Control::Controllers => Some(self.controller_ids().len().to_string()),

@@ -5,6 +5,7 @@ use crate::diagnostic::Thing;
 use crate::editor::hover::detail;
 use crate::editor::{CompletionKind, generation_of, level_of};
 use crate::keys::{self, Key, Kind};
+use crate::libraries::Library;
 
 /// Most scripts need these, so they come first.
 const COMMON: [&str; 10] = [
@@ -32,7 +33,10 @@ impl Offers<'_> {
             _ => true,
         };
         let is_said = |key: &Key| self.said[1..].contains(&key.name);
-        let open = keys::at_level(level).filter(|key| !is_said(key) && generation.has(key));
+        let named = self.said.windows(3).find(|words| words[..2] == ["client", "="]);
+        let library = named.and_then(|words| Library::find(words[2])).unwrap_or(Library::of(&[]));
+        let open =
+            keys::at_level(level).filter(|key| !is_said(key) && library.takes(key, generation));
         let mut open = Vec::from_iter(open.filter(fits));
         let rank =
             |key: &&Key| COMMON.iter().position(|it| *it == key.name).unwrap_or(COMMON.len());

@@ -321,10 +321,7 @@ impl Witness<'_> {
             CommitWithoutEpoch { member } => {
                 said!(self, run.now(), member, Event::OffsetFetched { has_epoch: false, .. })
             }
-            PositionUnchecked { member } => {
-                !run.schedule().features.consumers_check_positions
-                    || !config(member)?.checks_positions
-            }
+            PositionUnchecked { member } => !config(member)?.validates(&run.schedule().features),
             CommitsAtIntervals { member } | CommitsInBackground { member } => {
                 config(member)?.commit == CommitMode::Automatic
             }

@@ -82,7 +82,7 @@ impl Rows<'_> {
             name if name == Control::SessionTimeout.key(source.plan) => ("session", true),
             name => (name, true),
         };
-        if !applies || !source.plan.generation.has(key) {
+        if !applies || !source.takes(self.owner, key) {
             return None;
         }
         let written = source.written(self.owner, key.name);
