@@ -35,7 +35,10 @@ pub fn run(options: &Drill, lang: Lang, out: &mut Output) -> Answer {
     }
     let is_read = import::announce(&survey, &inputs, &options.files, lang)? && !files.has_failed;
     let asked = Options { down: options.down.clone(), baseline: None, lang };
-    let report = survey.drill(&asked, known.as_ref()).map_err(|error| error.message(lang))?;
+    let mut report = survey.drill(&asked, known.as_ref()).map_err(|error| error.message(lang))?;
+    if !is_read {
+        report.deny_pass(lang);
+    }
     match (options.script, options.format()) {
         (Some(number), _) => out.write_script(script(&report, number)?)?,
         _ if options.diff => diff(survey.patch(&asked), &report, &options.files, lang, out)?,
@@ -80,7 +83,7 @@ fn diff(
         said.extend((!lines.is_empty()).then(|| heading.to_owned()));
         said.extend(lines.iter().map(|line| format!("  {line}")));
     }
-    said.iter().for_each(|line| terminal::complain(&format!("{line}\n")));
+    said.iter().for_each(|line| import::complain(line));
     Ok(())
 }
 

@@ -84,7 +84,7 @@ pub fn announce(
 ) -> Result<bool, Failure> {
     let (has_all, errors) = (folders::list(survey, arguments, lang), survey.errors(lang));
     for error in &errors {
-        terminal::complain(&format!("{}: {error}\n", Paint::of_stderr().red("error")));
+        complain(&format!("{}: {error}", Paint::of_stderr().red("error")));
     }
     if !survey.has_something() {
         let mut named = inputs.iter().filter(|_| !errors.is_empty());
@@ -97,7 +97,18 @@ pub fn announce(
 }
 
 pub fn warn(message: &str) {
-    terminal::complain(&format!("{}: {message}\n", Paint::of_stderr().yellow("warning")));
+    complain(&format!("{}: {message}", Paint::of_stderr().yellow("warning")));
+}
+
+pub fn complain(message: &str) {
+    terminal::complain(&(one_line(message) + "\n"));
+}
+
+/// A message with the names of files in it. None of them starts a line of its own, or a command for
+/// GitHub's runner.
+pub fn one_line(message: &str) -> String {
+    let line = message.replace('\n', "\\n");
+    if line.trim_start().starts_with("::") { line.replacen("::", "./::", 1) } else { line }
 }
 
 /// The text of a file that is no script, so it may be larger and in any encoding.
@@ -180,6 +191,6 @@ pub fn report<'a>(notes: impl Iterator<Item = &'a Note>, setup: &Setup, lang: La
     let paint = Paint::of_stderr();
     for note in notes {
         let word = if note.is_error() { paint.red("error") } else { paint.yellow("warning") };
-        terminal::complain(&format!("{word}: {}\n", note.message(&setup.files, lang)));
+        complain(&format!("{word}: {}", note.message(&setup.files, lang)));
     }
 }

@@ -1,5 +1,6 @@
 //! Makes a whole setup of what was read: fills in what is missing, and notes what doesn't fit.
 
+mod ensemble;
 mod labels;
 mod nodes;
 mod part;
@@ -22,6 +23,8 @@ pub fn complete(mut reader: Reader, chosen: Option<Generation>) -> Setup {
     let kafka = release::choose(chosen, &mut reader);
     nodes::complete(kafka.value, &mut reader);
     topics::complete(&mut reader);
+    topics::ask_for_more(kafka.value, &mut reader);
+    check_held(&mut reader);
     complete_clients(kafka.value, &mut reader);
     labels::hide_hosts(&mut reader);
     let notes = reader.take_notes();
@@ -38,6 +41,21 @@ pub fn complete(mut reader: Reader, chosen: Option<Generation>) -> Setup {
         moves,
         offsets: reader.offsets,
         notes,
+    }
+}
+
+/// Notes what keeps the files' settings from the cluster, unless the cluster shows its own.
+fn check_held(reader: &mut Reader) {
+    let unlisted = reader.topics.iter().filter(|topic| !topic.is_listed());
+    let mut all = Vec::from_iter(unlisted.map(|topic| (topic.origin.place(), &topic.settings)));
+    if all.len() == reader.topics.len() && !reader.is_printed {
+        all.push((reader.home.map(|home| home.place), &reader.cluster));
+    }
+    let hold = |(place, settings): (Option<Place>, &Settings)| {
+        Some((place, settings.deployment().tools.iter().find_map(|tool| tool.hold())?))
+    };
+    for (place, name) in Vec::from_iter(all.into_iter().filter_map(hold)) {
+        reader.note(place, Problem::NotApplied { name });
     }
 }
 

@@ -117,6 +117,15 @@ fn pin(revision: Option<u32>) -> String {
 }
 
 impl Tool {
+    /// The words of the files that let the cluster differ from them.
+    pub fn hold(self) -> Option<String> {
+        match self {
+            Tool::PinnedRevision(number) => Some(pin(number)),
+            Tool::Held(name) => Some(name.to_owned()),
+            _ => None,
+        }
+    }
+
     /// What a pass takes for granted, if this tool lets the cluster differ from the files.
     pub fn assumption(self, t: &DrillTexts) -> Option<String> {
         match self {

@@ -37,6 +37,7 @@ use crate::setup::{File, Format, Place};
 use crate::syntax::yaml::{self, Yaml};
 use crate::syntax::{self, Entry, hcl, shell};
 use crate::{FILE_MAX, Input, paths};
+use ensemble::Ensemble;
 
 /// No format that is read has longer lines, apart from JSON and from listings that lost their ends.
 const LINE_MAX: usize = 1_000_000;
@@ -200,6 +201,10 @@ fn recognise(
     if commands::read(text, start, reader) | pending.helm.add_command(text, start) {
         return Ok(Format::Commands);
     }
+    if let Some(list) = Ensemble::of_file(text, start).filter(|_| is_zookeepers(input.name, text)) {
+        reader.named.ensembles.push(list);
+        return Ok(Format::ZooKeeper);
+    }
     let is_nested = parsed.problems.is_empty() && parsed.documents.iter().any(Yaml::is_nested);
     let is_other = is_nested || others::is_no_properties(input.name, text);
     let (entries, unreadable) =
@@ -225,6 +230,13 @@ fn recognise(
     };
     unreadable.into_iter().for_each(|place| reader.note(place, Problem::UnreadableLine));
     Ok(format)
+}
+
+/// Whether a file with ZooKeeper's settings has only those, and as they are used.
+fn is_zookeepers(name: &str, text: &str) -> bool {
+    !others::is_no_properties(name, text)
+        && !text.contains("{{")
+        && !text.contains("zookeeper.connect")
 }
 
 /// Reads the commands of a script that also has here-documents.

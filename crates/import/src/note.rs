@@ -87,8 +87,16 @@ pub enum Problem {
     #[doc(hidden)] Unpaired { clusters: String },
     #[doc(hidden)] PoolTwice { name: String },
     #[doc(hidden)] NoSuchKafka { file: String, name: String },
-    #[doc(hidden)] PartOfCluster { name: &'static str },
+    #[doc(hidden)] PartOfCluster { name: &'static str, lacks_only_ensemble: bool },
     #[doc(hidden)] EphemeralMetadata,
+    OtherBrokers { ids: String },
+    NoEnsemble,
+    SameAddress { name: String },
+    OnlyDefault { name: String },
+    ZonesAssumed,
+    NotApplied { name: String },
+    HiddenMinIsr,
+    FewKnownBrokers { factor: u64 },
 }
 
 /// What a note leaves open that can decide a drill. Each includes those before it.
@@ -110,22 +118,29 @@ const OF_NODES: [&str; 7] =
 const OF_VALUES: [&str; 6] =
     ["subnets", "replicationfactor", "insync", "minisr", "unclean", "acks"];
 
+/// What is open if the value with this name isn't known.
+pub(crate) fn doubt_of(name: &str) -> Option<Doubt> {
+    match letters(name) {
+        name if OF_VALUES.iter().any(|part| name.contains(part)) => Some(Doubt::Value),
+        name if name.ends_with("replicas") => Some(Doubt::Nodes),
+        name if OF_NODES.iter().any(|part| name.contains(part)) => Some(Doubt::Nodes),
+        name if name.contains("serverproperties") => Some(Doubt::Defaults),
+        _ => None,
+    }
+}
+
 impl Note {
     pub(crate) fn doubt(&self) -> Option<Doubt> {
         use Problem::*;
-        let of_name = |name: &str| match letters(name) {
-            name if OF_VALUES.iter().any(|part| name.contains(part)) => Some(Doubt::Value),
-            name if name.ends_with("replicas") => Some(Doubt::Nodes),
-            name if OF_NODES.iter().any(|part| name.contains(part)) => Some(Doubt::Nodes),
-            name if name.contains("serverproperties") => Some(Doubt::Defaults),
-            _ => None,
-        };
         match &self.problem {
-            Unresolved { name } | BadValue { name } => of_name(name),
+            Unresolved { name } | BadValue { name } => doubt_of(name),
             Unsafe { .. } | NoCluster | BrokersAssumed { .. } => Some(Doubt::Beside),
             UnusableVolume | OtherClusterId | RemovesData => Some(Doubt::Beside),
             OtherChart { .. } | Overridden { .. } | NoSuchKafka { .. } => Some(Doubt::Beside),
-            PartOfCluster { .. } => Some(Doubt::Beside),
+            PartOfCluster { .. } | NoEnsemble | SameAddress { .. } => Some(Doubt::Beside),
+            OnlyDefault { .. } | NotApplied { .. } | ZonesAssumed => Some(Doubt::Beside),
+            HiddenMinIsr | FewKnownBrokers { .. } => Some(Doubt::Beside),
+            OtherBrokers { .. } => Some(Doubt::Nodes),
             CutShort { .. } => Some(Doubt::Value),
             UnknownImage | NotFollowed { .. } => Some(Doubt::Defaults),
             NeedsFile { name } if !name.contains(".y") => Some(Doubt::Defaults),
@@ -251,7 +266,16 @@ impl Problem {
             Problem::Unpaired { clusters } => t.unpaired(clusters),
             Problem::PoolTwice { name } => t.pool_twice(name),
             Problem::NoSuchKafka { file, name } => t.no_such_kafka(file, name),
-            Problem::PartOfCluster { name } => t.part_of_cluster(name),
+            Problem::PartOfCluster { name, lacks_only_ensemble: true } => t.outside_zookeeper(name),
+            Problem::PartOfCluster { name, .. } => t.part_of_cluster(name),
+            Problem::OtherBrokers { ids } => t.other_brokers(ids),
+            Problem::NoEnsemble => t.no_ensemble.into(),
+            Problem::SameAddress { name } => t.same_address(name),
+            Problem::OnlyDefault { name } => t.only_default(name),
+            Problem::ZonesAssumed => t.zones_assumed.into(),
+            Problem::NotApplied { name } => t.not_applied(name),
+            Problem::HiddenMinIsr => t.hidden_min_isr.into(),
+            Problem::FewKnownBrokers { factor } => t.few_known_brokers(&n(factor)),
             Problem::EphemeralMetadata => t.ephemeral_metadata.into(),
         }
     }

@@ -4,7 +4,7 @@ use crate::allowed::{Level, is_legal_topic};
 use crate::complete::Servers;
 use crate::deployment::Tool;
 use crate::formats::deciding;
-use crate::note::{Doubt, Note, Problem};
+use crate::note::{Doubt, Note, Problem, doubt_of};
 use crate::setup::*;
 use crate::spelling;
 use crate::syntax::Entry;
@@ -65,6 +65,8 @@ pub struct Reader {
     /// The number of addresses in `controller.quorum.bootstrap.servers`.
     pub voter_count: Option<(usize, Place)>,
     pub named: Servers,
+    /// Whether the cluster itself printed its settings.
+    pub is_printed: bool,
     /// The brokers that a listing shows to be running.
     pub running: BTreeSet<u32>,
     /// How many racks a file asks for without naming them.
@@ -177,9 +179,13 @@ impl Reader {
             })
     }
 
+    pub fn has_note(&self, is: impl Fn(&Note) -> bool) -> bool {
+        self.notes.iter().any(is)
+    }
+
     /// Whether a note says that the files show only a part of a cluster.
     pub fn is_part(&self) -> bool {
-        self.notes.iter().any(|note| matches!(note.problem, Problem::PartOfCluster { .. }))
+        self.has_note(|note| matches!(note.problem, Problem::PartOfCluster { .. }))
     }
 
     /// Whether a note says that there may be nodes which weren't read.
@@ -217,6 +223,7 @@ impl Reader {
                 continue;
             };
             self.take(entry, deciding::kind(allowed.name));
+            self.note_default(entry);
             if entry.value.is_empty() || allowed.harmless.contains(&&*entry.value) {
                 settings.retain(|setting| setting.name != allowed.name);
                 continue;
@@ -273,6 +280,16 @@ impl Reader {
                 self.note(entry.place, Problem::Unsafe { name: entry.name() });
             }
         }
+        let known = entries.iter().filter(|it| deciding::kind(&it.key).is_some());
+        known.for_each(|entry| self.note_default(entry));
+    }
+
+    /// Notes a deciding value that is only a variable's default.
+    pub fn note_default(&mut self, entry: &Entry) {
+        if let Some(name) = entry.default_of.as_ref().filter(|_| doubt_of(&entry.key).is_some()) {
+            let name = Entry::new(name, "", entry.place).name();
+            self.note(entry.place, Problem::OnlyDefault { name });
+        }
     }
 
     /// Notes a construct that can change any setting.
@@ -311,6 +328,7 @@ impl Reader {
         range: impl std::ops::RangeBounds<u32>,
     ) -> Option<Sourced<u32>> {
         let entry = entry.filter(|entry| !entry.value.is_empty())?;
+        self.note_default(entry);
         let count = entry.value.parse().ok().filter(|count| range.contains(count));
         if count.is_none() {
             self.unusable(entry);
@@ -389,6 +407,7 @@ impl Reader {
         };
         let name =
             self.topic_name(&if name.is_unresolved() { stand_in() } else { name.clone() })?;
+        counts[1].into_iter().for_each(|factor| self.note_default(factor));
         let [partitions, factor] = counts.map(|count| count.filter(|count| count.value != "-1"));
         let open =
             factor.filter(|it| !it.value.is_empty()).map(|it| Origin::Inferred(it.place).of(0));

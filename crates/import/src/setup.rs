@@ -66,6 +66,8 @@ pub enum Format {
     Kubernetes,
     Terraform,
     Quarkus,
+    /// `zoo.cfg`, or the output of `zkCli.sh config`.
+    ZooKeeper,
     /// Highwater's own.
     Script,
 }

@@ -16,6 +16,7 @@ pub use baseline::Known;
 pub use patch::Patch;
 
 use crate::drill::{self, DrillDoubt, DrillReport, Options, UnknownNode};
+use crate::formats::ensemble::Ensemble;
 use crate::formats::{self, Outline, others};
 use crate::reader::{Choice, Reader};
 use crate::setup::{Format, Place, Setup, Topic};
@@ -88,6 +89,15 @@ pub fn sources(inputs: &[Input]) -> Vec<Source> {
     vec![if is_folder { Source::Found } else { Source::Named }; inputs.len()]
 }
 
+/// Whether a file in a folder is opened, by its name.
+pub fn is_wanted(name: &str) -> bool {
+    const ENDINGS: &str = ".properties .conf .config .cfg .ini .yml .yaml .json .txt .sh .env \
+        .envrc .tf .tfvars .hcl .j2 .tpl .tmpl .gotmpl .template .toml .service makefile dockerfile";
+    let name = paths::base(name).to_ascii_lowercase();
+    [".env.", "dockerfile.", "zoo.cfg."].iter().any(|start| name.starts_with(start))
+        || ENDINGS.split(' ').any(|end| name.ends_with(end))
+}
+
 /// Whether a file in a folder is worth a closer look. Most files of a repository are not.
 pub fn may_matter(input: &Input) -> bool {
     const MARKS: [&str; 21] = [
@@ -126,7 +136,7 @@ pub fn may_matter(input: &Input) -> bool {
         || STARTS.iter().any(|start| name.starts_with(start))
         || formats::is_values_file(name)
         || has_variables
-        || !formats::ensemble::of_file(input.text).is_empty()
+        || Ensemble::of_file(input.text, Place { file: 0, line: 1 }).is_some()
         || name.ends_with(".sh") && input.text.lines().all(only_sets)
         || ["kind: ConfigMap", "kind: Secret", "(id: ", "BrokerNodeGroupInfo"]
             .iter()

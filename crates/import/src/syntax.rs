@@ -19,6 +19,8 @@ pub struct Entry {
     pub written: Option<String>,
     /// The references that lead to `place`, from the setting's own line on.
     pub references: Vec<Reference>,
+    /// The variable whose default gave the value, if a deployment can set that variable.
+    pub default_of: Option<String>,
 }
 
 /// A key whose value is one variable.
@@ -37,6 +39,7 @@ impl Entry {
             place,
             written: None,
             references: Vec::new(),
+            default_of: None,
         }
     }
 

@@ -6024,6 +6024,15 @@ import-unattached = this configuration has no effect: the cluster doesn't name i
 import-unusable-volume = the volume for this node's data is read-only, or another node uses the same folder, so Kafka may not start. Give each node its own writable folder
 import-other-cluster-id = the nodes have different cluster ids, so they may not form one cluster. Give all of them the same id
 import-removes-data = this command may delete the node's data at every start. Take `rm` out of it
+import-other-brokers = the listing has brokers that the other files don't run: { $ids }. Check the listing alone, or with the files of its own cluster. For Strimzi, `kubectl get kafka,kafkanodepool -o yaml` has the real ids
+import-outside-zookeeper = `{ $name }` names ZooKeeper servers that these files don't run, so they show only a part of a cluster. Add the `zoo.cfg` of these servers. Or add the output of `kafka-topics --describe` and `kafka-broker-api-versions`
+import-no-ensemble = the files don't show that the ZooKeeper servers form one ensemble. Each needs an id of its own, and the same list of at least three servers. Correct that, or add the file with the list: `zoo.cfg`, or the output of `zkCli.sh config`
+import-same-address = `{ $name }` gives several servers the same address. Give each server its own
+import-only-default = `{ $name }` has only its default here, and your deployment can override that. Set it in `.env` or a `.tfvars` file, or write the value in its place
+import-zones-assumed = the files don't name your zones. With fewer than three, one zone's failure can stop writes. Add the output of `kafka-broker-api-versions`
+import-not-applied = with `{ $name }`, the cluster can have other settings than these files. Add the output of `kafka-topics --describe`
+import-hidden-min-isr = this listing doesn't show the brokers' `min.insync.replicas`. Add their `server.properties`
+import-few-known-brokers = consumer groups need { $count } brokers for `offsets.topic.replication.factor`, and the files show fewer. Add the other brokers' files, or the output of `kafka-broker-api-versions`
 import-part-of-cluster = `{ $name }` names servers that these files don't run, so they show only a part of a cluster. Give Highwater a listing of it together with them: the output of `kafka-topics --describe` and `kafka-broker-api-versions`
 import-ephemeral-metadata = this storage holds the cluster's metadata, and doesn't outlast its pod. If these pods are replaced together, the metadata is lost
 

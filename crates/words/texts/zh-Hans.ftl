@@ -4424,6 +4424,15 @@ import-unattached = 这份配置不起作用：集群没有引用它
 import-unusable-volume = 这个节点的数据卷是只读的，或者另一个节点使用同一目录，Kafka 可能无法启动。请给每个节点一个自己的可写目录
 import-other-cluster-id = 各节点的集群 id 不同，可能无法组成一个集群。请给所有节点相同的 id
 import-removes-data = 这条命令可能在每次启动时删除节点的数据。请去掉其中的 `rm`
+import-other-brokers = 列表中有其他文件不运行的 broker：{ $ids }。请单独检查这份列表，或者连同它所属集群的文件一起检查。使用 Strimzi 时，`kubectl get kafka,kafkanodepool -o yaml` 的输出中有真实的 id
+import-outside-zookeeper = `{ $name }` 中有这些文件不运行的 ZooKeeper 服务器，因此文件只显示了集群的一部分。请加上这些服务器的 `zoo.cfg`，或者加上 `kafka-topics --describe` 和 `kafka-broker-api-versions` 的输出
+import-no-ensemble = 从文件中看不出这些 ZooKeeper 服务器组成了一个集群。每台服务器都要有自己的 id，以及同一份至少包含三台服务器的列表。请改正，或者加上含有这份列表的文件：`zoo.cfg`，或 `zkCli.sh config` 的输出
+import-same-address = `{ $name }` 让多台服务器使用了同一个地址。请给每台服务器各自的地址
+import-only-default = `{ $name }` 在这里只有默认值，而部署时可以覆盖默认值。请在 `.env` 或 `.tfvars` 文件中设置它，或者直接写出这个值
+import-zones-assumed = 文件没有写出你的可用区。如果不到三个，一个可用区故障就可能让写入中断。请加上 `kafka-broker-api-versions` 的输出
+import-not-applied = 由于 `{ $name }`，集群的参数可能与这些文件不同。请加上 `kafka-topics --describe` 的输出
+import-hidden-min-isr = 这份列表没有显示 broker 的 `min.insync.replicas`。请加上它们的 `server.properties`
+import-few-known-brokers = 按照 `offsets.topic.replication.factor`，消费者组需要 { $count } 个 broker，而文件中没有这么多。请加上其他 broker 的文件，或者 `kafka-broker-api-versions` 的输出
 import-part-of-cluster = `{ $name }` 中有这些文件不运行的服务器，因此文件只显示了集群的一部分。请连同这些文件一起提供集群的列表：`kafka-topics --describe` 和 `kafka-broker-api-versions` 的输出
 import-ephemeral-metadata = 这个存储保存集群的元数据，但不会在 pod 被替换后保留。如果这些 pod 同时被替换，元数据就会丢失
 

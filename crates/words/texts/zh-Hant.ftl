@@ -4424,6 +4424,15 @@ import-unattached = 這份配置不起作用：叢集沒有引用它
 import-unusable-volume = 這個節點的資料卷是隻讀的，或者另一個節點使用同一目錄，Kafka 可能無法啟動。請給每個節點一個自己的可寫目錄
 import-other-cluster-id = 各節點的叢集 id 不同，可能無法組成一個叢集。請給所有節點相同的 id
 import-removes-data = 這條命令可能在每次啟動時刪除節點的資料。請去掉其中的 `rm`
+import-other-brokers = 清單中有其他檔案不執行的 broker：{ $ids }。請單獨檢查這份清單，或連同它所屬叢集的檔案一起檢查。使用 Strimzi 時，`kubectl get kafka,kafkanodepool -o yaml` 的輸出中有真正的 id
+import-outside-zookeeper = `{ $name }` 中有這些檔案不執行的 ZooKeeper 伺服器，因此檔案只顯示了叢集的一部分。請加上這些伺服器的 `zoo.cfg`，或加上 `kafka-topics --describe` 和 `kafka-broker-api-versions` 的輸出
+import-no-ensemble = 從檔案看不出這些 ZooKeeper 伺服器組成了一個叢集。每台伺服器都要有自己的 id，以及同一份至少包含三台伺服器的清單。請修正，或加上含有這份清單的檔案：`zoo.cfg`，或 `zkCli.sh config` 的輸出
+import-same-address = `{ $name }` 讓多台伺服器使用了同一個位址。請給每台伺服器各自的位址
+import-only-default = `{ $name }` 在這裡只有預設值，而部署時可以覆寫預設值。請在 `.env` 或 `.tfvars` 檔案中設定它，或直接寫出這個值
+import-zones-assumed = 檔案沒有寫出你的可用區。如果不到三個，一個可用區故障就可能讓寫入中斷。請加上 `kafka-broker-api-versions` 的輸出
+import-not-applied = 由於 `{ $name }`，叢集的設定可能與這些檔案不同。請加上 `kafka-topics --describe` 的輸出
+import-hidden-min-isr = 這份清單沒有顯示 broker 的 `min.insync.replicas`。請加上它們的 `server.properties`
+import-few-known-brokers = 依照 `offsets.topic.replication.factor`，消費者群組需要 { $count } 個 broker，而檔案中沒有這麼多。請加上其他 broker 的檔案，或 `kafka-broker-api-versions` 的輸出
 import-part-of-cluster = `{ $name }` 中有這些檔案不執行的伺服器，因此檔案只顯示了叢集的一部分。請連同這些檔案一起提供叢集的清單：`kafka-topics --describe` 和 `kafka-broker-api-versions` 的輸出
 import-ephemeral-metadata = 這個儲存空間存放叢集的 metadata，但不會在 pod 被替換後保留。如果這些 pod 同時被替換，metadata 就會遺失
 

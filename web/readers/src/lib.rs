@@ -74,6 +74,13 @@ impl Reading {
     }
 }
 
+/// Of the files in a folder, only those are read that may be logs or a part of a setup.
+pub fn is_wanted(path: &str) -> bool {
+    path.rsplit_once('/').is_none_or(|(_, name)| {
+        highwater_incident::is_wanted(name) || highwater_import::survey::is_wanted(name)
+    })
+}
+
 /// Whether a file that starts with these bytes is a log. A script can quote one.
 pub fn is_log(name: &str, start: &[u8]) -> bool {
     // The reader of logs says why it can't open these.
@@ -96,4 +103,13 @@ fn is_pasted(file: &Input, lang: Lang) -> bool {
 
 fn fragment(script: &str) -> Option<String> {
     link::encode(script, &View::default()).ok()
+}
+
+#[test]
+fn a_folder_gives_the_page_the_same_files_as_the_tool() {
+    for name in [".env", ".env.prod", "main.tf", "a.auto.tfvars", "up.sh", "zoo.cfg", "server.log"]
+    {
+        assert!(is_wanted(&format!("repo/{name}")), "{name}");
+    }
+    assert!(!is_wanted("repo/picture.png"));
 }

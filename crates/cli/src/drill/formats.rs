@@ -1,5 +1,6 @@
 //! A drill's report as text and as tests.
 
+use crate::import::one_line;
 use crate::junit::{Case, Suite, Trouble};
 use crate::paint::Paint;
 use highwater_import::drill::{DrillChange, DrillFinding, DrillReport, DrillResult};
@@ -23,53 +24,45 @@ pub fn text(
         DrillResult::Findings => paint.red(&report.headline),
         DrillResult::CannotTell => paint.yellow(&report.headline),
     };
-    writeln!(out, "{headline}")?;
+    let mut lines = vec![headline];
     let width = report.setups.iter().map(|it| it.name.chars().count()).max().unwrap_or(0);
-    for setup in &report.setups {
-        match is_one {
-            true => writeln!(out, "  {}", setup.setup)?,
-            false => writeln!(
-                out,
-                "  {:width$}  {}",
-                setup.name,
-                t.of_setup(&setup.summary, &setup.setup)
-            )?,
-        }
-    }
-    lead(report, lang).iter().try_for_each(|line| writeln!(out, "  {line}"))?;
-    section(&paint.bold(t.missing), &report.cannot_tell, out)?;
-    if report.result == DrillResult::CannotTell
+    lines.extend(report.setups.iter().map(|setup| match is_one {
+        true => format!("  {}", setup.setup),
+        false => format!("  {:width$}  {}", setup.name, t.of_setup(&setup.summary, &setup.setup)),
+    }));
+    lines.extend(lead(report, lang).iter().map(|line| format!("  {line}")));
+    lines.extend(section(paint.bold(t.missing), "  ", &report.cannot_tell));
+    if !report.cannot_tell.is_empty()
+        && report.result == DrillResult::CannotTell
         && report.setups.iter().any(|it| it.result == DrillResult::Passed)
     {
-        writeln!(out, "  {}", t.how_to_accept)?;
+        lines.push(format!("  {}", t.how_to_accept));
     }
     for (number, finding) in (1..).zip(&report.findings) {
-        writeln!(out, "\n{}", paint.bold(&format!("{number}. {}", title(report, finding, lang))))?;
-        body(finding).iter().try_for_each(|line| writeln!(out, "   {line}"))?;
+        let title = paint.bold(&format!("{number}. {}", title(report, finding, lang)));
+        lines.extend(section(title, "   ", &body(finding)));
     }
     if let Some(index) = report.findings.iter().position(|finding| finding.script.is_some()) {
-        writeln!(
-            out,
-            "\n{}",
-            t.see_it(&format!("{command} --script {} | highwater run -", index + 1))
-        )?;
+        let script = format!("{command} --script {} | highwater run -", index + 1);
+        lines.extend([String::new(), t.see_it(&script)]);
     }
     if report.findings.iter().flat_map(|it| &it.changes).any(|change| change.file.is_some()) {
         let diff = format!("{command} --diff");
-        writeln!(out, "{}", if has_patch() { t.get_patch(&diff) } else { t.get_steps(&diff) })?;
+        lines.push(if has_patch() { t.get_patch(&diff) } else { t.get_steps(&diff) });
     }
     // For several setups, these two would be longer than all the rest.
     let tried = [(t.tried, &report.outcomes), (t.restarts, &report.restart.sentences)];
     let rest = [(t.remarks, &remarks(report)), (t.not_judged, &not_judged(report, lang))];
-    let mut sections = tried.into_iter().filter(|_| is_one).chain(rest);
-    sections.try_for_each(|(heading, lines)| section(&paint.bold(heading), lines, out))
+    for (heading, own) in tried.into_iter().filter(|_| is_one).chain(rest) {
+        lines.extend(section(paint.bold(heading), "  ", own));
+    }
+    lines.iter().try_for_each(|line| writeln!(out, "{}", one_line(line)))
 }
 
-fn section(heading: &str, lines: &[String], out: &mut impl Write) -> io::Result<()> {
-    if !lines.is_empty() {
-        writeln!(out, "\n{heading}")?;
-    }
-    lines.iter().try_for_each(|line| writeln!(out, "  {line}"))
+/// Nothing if there are no lines.
+fn section(heading: String, indent: &str, lines: &[String]) -> Vec<String> {
+    let start = [String::new(), heading].into_iter().filter(|_| !lines.is_empty());
+    start.chain(lines.iter().map(|line| format!("{indent}{line}"))).collect()
 }
 
 /// What comes before the findings.
@@ -125,7 +118,10 @@ pub fn suites(report: &DrillReport, name: &str) -> Vec<Suite> {
         [&report.covers[..], &report.outcomes, &report.restart.sentences, &report.warnings]
             .concat();
     let first = Case { name: report.setup.clone(), output: summary.join("\n"), trouble: None };
-    let missing = report.cannot_tell.iter().map(|text| {
+    // A file that can't be opened is named only on standard error.
+    let is_silent = report.result == DrillResult::CannotTell && report.cannot_tell.is_empty();
+    let missing = report.cannot_tell.iter().chain(is_silent.then_some(&report.headline));
+    let missing = missing.map(|text| {
         let trouble = Trouble { kind: "error", message: text.clone(), text: text.clone() };
         Case { name: text.clone(), output: String::new(), trouble: Some(trouble) }
     });

@@ -28,7 +28,7 @@ pub fn write(
                 writeln!(
                     out,
                     "| {} | {} | {} |",
-                    page.escaped(&setup.name).replace('|', "\\|"),
+                    page.cell(&setup.name),
                     setup.summary,
                     setup.setup
                 )?;
@@ -42,15 +42,15 @@ pub fn write(
         finding.details.iter().try_for_each(|line| writeln!(out, "- {}", page.escaped(line)))?;
     }
     if !patch.files.is_empty() {
-        // Each line of a diff begins with a sign, so none can close the fence.
-        writeln!(out, "\n### {}\n\n~~~diff\n{}~~~", t.patch, patch.brief())?;
+        writeln!(out, "\n### {}\n\n{}", t.patch, fenced("diff", &patch.brief(), 0))?;
     }
     if !patch.steps.is_empty() {
         writeln!(out, "\n### {}", t.steps)?;
     }
     for (message, text) in &patch.steps {
-        writeln!(out, "\n{}", page.escaped(message))?;
-        text.iter().try_for_each(|text| writeln!(out, "\n    {}", text.replace('\n', "\n    ")))?;
+        let (number, message) = message.split_once(' ').unwrap_or_default();
+        writeln!(out, "\n{number} {}", page.escaped(message))?;
+        text.iter().try_for_each(|it| writeln!(out, "\n{}", fenced("", it, number.len() + 1)))?;
     }
     writeln!(out, "\n<details><summary>{}</summary>", t.details)?;
     page.list(t.tried, &report.outcomes, out)?;
@@ -63,12 +63,30 @@ pub fn write(
     page.list(t.not_judged, &not_judged(report, lang), out)?;
     page.list(t.warnings, &report.warnings, out)?;
     for (number, finding) in (1..).zip(&report.findings) {
-        finding
-            .script
-            .iter()
-            .try_for_each(|it| writeln!(out, "\n### {number}. {}\n\n~~~hw\n{it}~~~", t.script))?;
+        if let Some(script) = &finding.script {
+            writeln!(out, "\n### {number}. {}\n\n{}", t.script, fenced("hw", script, 0))?;
+        }
     }
     writeln!(out, "\n</details>")
+}
+
+/// A block of code that nothing in `text` can close. `indent` is that of the list item around it.
+fn fenced(language: &str, text: &str, indent: usize) -> String {
+    let fence = "~".repeat(3.max(longest_run(text, '~') + 1));
+    let block = format!("{fence}{language}\n{}\n{fence}", text.trim_end_matches('\n'));
+    Vec::from_iter(block.lines().map(|line| format!("{:indent$}{line}", ""))).join("\n")
+}
+
+fn code(text: &str) -> String {
+    let fence = "`".repeat(longest_run(text, '`') + 1);
+    // A reader takes one space from each end.
+    let is_padded = text.starts_with(['`', ' ']) || text.ends_with(['`', ' ']);
+    let space = if is_padded { " " } else { "" };
+    format!("{fence}{space}{text}{space}{fence}")
+}
+
+fn longest_run(text: &str, of: char) -> usize {
+    text.split(|c| c != of).map(str::len).max().unwrap_or(0)
 }
 
 struct Page<'a> {
@@ -79,12 +97,14 @@ struct Page<'a> {
 impl Page<'_> {
     fn of(report: &DrillReport) -> Page<'_> {
         let read = report.setups.iter().flat_map(|setup| setup.files.iter().chain([&setup.name]));
-
         let all = read.chain(&report.not_read).chain(report.doubts.iter().map(|it| &it.file));
+        // A command can name a file's folder. Only a backtick in it could end that command.
+        let folders = all.clone().flat_map(|it| it.match_indices('/').map(|(at, _)| &it[..at]));
+        let all = all.map(String::as_str).chain(folders.filter(|it| it.contains('`')));
         let is_plain = |name: &str| {
             name.chars().all(|c| c.is_alphanumeric() || "./-".contains(c)) && !name.contains("www.")
         };
-        let mut names: Vec<&str> = all.map(String::as_str).filter(|it| !is_plain(it)).collect();
+        let mut names: Vec<&str> = all.filter(|it| !is_plain(it)).collect();
         names.sort_by_key(|name| std::cmp::Reverse(name.len()));
         Page { names }
     }
@@ -98,22 +118,42 @@ impl Page<'_> {
 
     /// Keeps a sentence's code, writes those names as code, and escapes the rest.
     fn escaped(&self, sentence: &str) -> String {
-        let (mut out, mut is_code, mut rest) = (String::new(), false, sentence);
-        while let Some(character) = rest.chars().next() {
-            if let Some(name) = self.names.iter().find(|it| !is_code && rest.starts_with(**it)) {
-                let fence = "`".repeat(name.matches('`').count() + 1);
-                let space = if fence.len() > 1 { " " } else { "" };
-                out += &format!("{fence}{space}{}{space}{fence}", name.replace(['\n', '\r'], " "));
-                rest = &rest[name.len()..];
-                continue;
-            }
-            is_code ^= character == '`';
-            if !is_code && "<>*_[|\\~&#$".contains(character) {
-                out.push('\\');
-            }
-            out.push(character);
-            rest = &rest[character.len_utf8()..];
+        let line = self.joined(sentence, code);
+        // At the start of a block, these would begin a list.
+        let marker = line.trim_start_matches(|c: char| c.is_ascii_digit());
+        match [". ", ") ", "- ", "+ "].iter().any(|it| marker.starts_with(it)) {
+            true => format!("{}\\{marker}", &line[..line.len() - marker.len()]),
+            false => line,
         }
-        out
+    }
+
+    /// In a table, a bar ends the cell even inside code.
+    fn cell(&self, sentence: &str) -> String {
+        self.joined(sentence, |text| code(text).replace('|', "\\|"))
+    }
+
+    fn joined(&self, sentence: &str, code: fn(&str) -> String) -> String {
+        let parts = self.parts(sentence);
+        let run = |run: &[(bool, &str)]| {
+            let text = run.iter().map(|it| it.1).collect::<String>().replace('\n', "\\n");
+            let mark = |c| "<>*_[{|\\~^&#$`".contains(c).then_some('\\').into_iter().chain([c]);
+            if run[0].0 { code(&text) } else { text.chars().flat_map(mark).collect() }
+        };
+        parts.chunk_by(|one, next| one.0 == next.0).map(run).collect()
+    }
+
+    /// The names and the other characters of a sentence, each with whether it is code.
+    fn parts<'t>(&self, sentence: &'t str) -> Vec<(bool, &'t str)> {
+        let (mut parts, mut is_code, mut rest) = (Vec::new(), false, sentence);
+        while let Some(character) = rest.chars().next() {
+            let name = self.names.iter().find(|it| rest.starts_with(**it));
+            let (part, after) = rest.split_at(name.map_or(character.len_utf8(), |it| it.len()));
+            match name {
+                None if character == '`' => is_code = !is_code,
+                _ => parts.push((is_code || name.is_some(), part)),
+            }
+            rest = after;
+        }
+        parts
     }
 }

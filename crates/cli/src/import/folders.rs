@@ -1,11 +1,11 @@
 //! The files that the arguments name, those in their folders that may be part of a setup, and those
 //! that any of them needs.
 
-use super::{Text, hint_at_incident, listing};
+use super::{Text, complain, hint_at_incident, listing};
 use crate::failure::Failure;
 use crate::files::ReadError;
 use crate::progress::{self, Stage};
-use crate::{incident, source, terminal};
+use crate::{incident, source};
 use highwater_import::Input;
 use highwater_import::survey::{self, Source, Survey};
 use highwater_scenario::Lang;
@@ -96,7 +96,7 @@ impl Gathered {
             stage.set(done);
             match Text::read(&path.strip_prefix(".").unwrap_or(path).to_string_lossy(), lang) {
                 Ok(file) if !survey::may_matter(&file.input()) => {}
-                _ if !self.is_new(path) => {}
+                _ if path.exists() && !self.is_new(path) => {}
                 file => self.add(file, Source::Found),
             }
         }
@@ -142,7 +142,7 @@ pub fn list(survey: &Survey, arguments: &[String], lang: Lang) -> bool {
             names.splice(LISTED_MAX.., ["…".into()]);
         }
         if !names.is_empty() {
-            terminal::complain(&(t.from_folder(folder, &names.join(", ")) + "\n"));
+            complain(&t.from_folder(folder, &names.join(", ")));
         } else if !survey.has_something() || !read.is_empty() {
             let has_logs = incident::has_logs(Path::new(folder));
             let help =

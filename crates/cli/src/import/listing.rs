@@ -1,38 +1,26 @@
 //! The files in and below a folder that may be part of a setup, by their names.
+//!
+//! An ignore rule hides nothing, since a file that it matches can be committed all the same.
 
 use crate::failure::Failure;
+use highwater_import::survey;
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
-use ignore::{DirEntry, WalkBuilder};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
+use std::process::Command;
 use std::{fs, io};
 
-const ENDINGS: [&str; 21] = [
-    ".properties",
-    ".conf",
-    ".config",
-    "zoo.cfg",
-    ".yml",
-    ".yaml",
-    ".json",
-    ".txt",
-    ".sh",
-    ".env",
-    ".tf",
-    ".tfvars",
-    ".hcl",
-    ".j2",
-    ".tpl",
-    ".tmpl",
-    ".template",
-    "Makefile",
-    "Dockerfile",
-    ".toml",
-    ".service",
+/// These usually hold copies of a project's files, or other people's.
+const GENERATED: [&str; 8] = [
+    "build",
+    "node_modules",
+    "target",
+    "vendor",
+    "venv",
+    ".venv",
+    ".terraform",
+    ".terragrunt-cache",
 ];
-/// These hold copies of a project's files, or other people's.
-const GENERATED: [&str; 4] = ["build", "node_modules", "target", "vendor"];
 /// The list of the files that `highwater site` wrote.
 const OF_SITE: &str = ".highwater-site";
 
@@ -50,63 +38,59 @@ pub fn patterns(lines: &[String]) -> Result<Gitignore, Failure> {
 
 /// The files, and the first error. An error ends only the folder that has it.
 pub fn list(root: &Path, excluded: &Gitignore) -> (Vec<PathBuf>, Option<io::Error>) {
-    let (start, excluded) = (root.to_owned(), excluded.clone());
     // A pattern can begin in the folder, or in the working folder.
-    let is_excluded = move |path: &Path| {
-        let both = [path.strip_prefix(&start).unwrap_or(path), path];
+    let is_excluded = |path: &Path| {
+        let both = [path.strip_prefix(root).unwrap_or(path), path];
         both.iter().any(|it| excluded.matched(it, path.is_dir()).is_ignore())
     };
-    let (is_left_out, seen) = (is_excluded.clone(), Mutex::new(BTreeSet::new()));
-    let is_entered = move |entry: &DirEntry| {
-        let (path, name) = (entry.path(), entry.file_name().to_string_lossy());
-        let is_new = || seen.lock().is_ok_and(|mut it| it.insert(path.canonicalize().ok()));
-        !path.is_dir()
-            || !name.starts_with('.')
-                && !GENERATED.contains(&&*name)
-                && !is_left_out(path)
-                && is_new()
-    };
-    // Rules from above count only within a repository, and a user's own never: CI lacks them.
-    let is_in_git =
-        root.canonicalize().is_ok_and(|it| it.ancestors().any(|it| it.join(".git").exists()));
-    let mut walk = WalkBuilder::new(root);
-    walk.standard_filters(false).git_ignore(true).require_git(is_in_git).parents(is_in_git);
-    walk.follow_links(true).sort_by_file_name(Ord::cmp).filter_entry(is_entered);
-    let (mut files, mut generated, mut first_error) = (BTreeSet::new(), BTreeSet::new(), None);
-    for entry in walk.build() {
-        match entry.map(DirEntry::into_path) {
-            Ok(folder) if folder.is_dir() => {
-                let all = fs::read_dir(&folder).into_iter().flatten().flatten();
-                files.extend(
-                    all.filter(|it| is_local(&it.file_name().to_string_lossy()))
-                        .map(|it| it.path()),
-                );
-                let list = fs::read_to_string(folder.join(OF_SITE)).unwrap_or_default();
-                generated
-                    .extend(list.lines().filter_map(|it| Some(folder.join(it.split_once(' ')?.1))));
-            }
-            Ok(file) => files.extend(is_wanted(&file).then_some(file)),
-            // A link can loop, or lead nowhere.
-            Err(error) => {
-                first_error = first_error.or(error
-                    .into_io_error()
-                    .filter(|it| it.kind() == io::ErrorKind::PermissionDenied))
-            }
+    let (mut left_out, mut seen) = (generated(root).unwrap_or_default(), BTreeSet::new());
+    let (mut open, mut files, mut first_error) = (vec![root.to_owned()], Vec::new(), None);
+    while let Some(path) = open.pop() {
+        if !path.is_dir() {
+            // A link that leads nowhere stays, so that it is reported.
+            let is_file = path.is_file() || !path.exists();
+            files.extend((is_file && survey::is_wanted(&path.to_string_lossy())).then_some(path));
+        } else if seen.insert(path.canonicalize().ok()) {
+            let list = fs::read_to_string(path.join(OF_SITE)).unwrap_or_default();
+            left_out.extend(list.lines().filter_map(|it| Some(path.join(it.split_once(' ')?.1))));
+            let mut all = children(&path).unwrap_or_else(|error| {
+                first_error.get_or_insert(error);
+                Vec::new()
+            });
+            all.retain(|it| !it.ends_with(".git") && !left_out.contains(it) && !is_excluded(it));
+            open.extend(all.into_iter().rev());
         }
     }
-    files.retain(|file| file.is_file() && !generated.contains(file) && !is_excluded(file));
-    (files.into_iter().collect(), first_error)
+    (files, first_error)
 }
 
-/// People keep these out of Git, and Compose or Terraform read them all the same.
-fn is_local(name: &str) -> bool {
-    name.starts_with(".env.")
-        || name == ".envrc"
-        || name.contains("compose.override.y")
-        || [".env", ".tfvars", ".tfvars.json", "override.tf"].iter().any(|end| name.ends_with(end))
+fn children(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let paths = fs::read_dir(folder)?.map(|entry| Ok(entry?.path()));
+    Ok(paths.collect::<io::Result<BTreeSet<_>>>()?.into_iter().collect())
 }
 
-fn is_wanted(file: &Path) -> bool {
-    let name = file.file_name().unwrap_or_default().to_string_lossy();
-    !name.starts_with('.') && ENDINGS.iter().any(|it| name.ends_with(it))
+/// The [`GENERATED`] folders of which Git says that they are ignored and have no tracked file.
+/// `None` without Git's word, and then they are read like any other.
+fn generated(root: &Path) -> Option<BTreeSet<PathBuf>> {
+    let ls_files = |options: &[&str]| {
+        let mut git = Command::new("git");
+        // A repository's settings can name a program as its monitor.
+        git.args(["-c", "core.fsmonitor=false", "ls-files", "-z"]).args(options).current_dir(root);
+        // In a hook, these are about the hook's own repository.
+        git.env_remove("GIT_DIR").env_remove("GIT_WORK_TREE").env_remove("GIT_INDEX_FILE");
+        let output = git.output().ok().filter(|it| it.status.success())?;
+        Some(String::from_utf8_lossy(&output.stdout).into_owned())
+    };
+    let tracked = ls_files(&[])?;
+    let tracked: BTreeSet<&Path> =
+        tracked.split_terminator('\0').flat_map(|it| Path::new(it).ancestors()).collect();
+    let ignored = ls_files(&["--others", "--ignored", "--exclude-standard", "--directory"])?;
+    // Git knows nothing of an export that lies in another repository.
+    let is_generated = |path: &&Path| {
+        GENERATED.iter().any(|name| path.ends_with(name))
+            && path.parent().is_some_and(|it| tracked.contains(it))
+            && !tracked.contains(path)
+    };
+    let folders = ignored.split_terminator('\0').map(Path::new).filter(is_generated);
+    Some(folders.map(|it| root.join(it)).collect())
 }

@@ -51,7 +51,7 @@ fn a_folder_stands_for_the_files_of_its_setup() {
     folder.put("c/app/producer.properties", "acks=1\n");
     folder.put("c/other.sh", "TAG=4.0.0\n");
     folder.put("c/package.json", "{}");
-    for copy in ["c/target/a.properties", "c/.git/a.properties", "c/a.properties.bak"] {
+    for copy in ["c/.git/a.properties", "c/a.properties.bak"] {
         folder.put(copy, SERVER);
     }
     let files = ["c/compose.yml", "c/compose.override.yml", "c/.env", "c/app/producer.properties"];

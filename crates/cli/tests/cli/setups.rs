@@ -1,5 +1,8 @@
 //! `highwater drill` on folders: what is read, the exit status, and the patch.
 
+mod names;
+mod reach;
+
 use crate::folder::Folder;
 use std::fs;
 use std::process::Command;
@@ -42,6 +45,8 @@ fn every_format_says_that_it_cannot_tell() {
 #[test]
 fn the_variables_beside_a_named_file_count() {
     let folder = Folder::with("a/compose.yml", with_copies("${COPIES:-3}"));
+    folder.call(&["drill", "a/compose.yml"], 2);
+    folder.put("a/.env", "COPIES=3\n");
     folder.call(&["drill", "a/compose.yml"], 0);
     folder.put("a/.env", "COPIES=1\n");
     folder.call(&["drill", "a/compose.yml"], 1);
@@ -159,30 +164,15 @@ fn every_format_has_the_risk_of_an_edit_that_no_patch_makes() {
 }
 
 #[test]
-fn names_stay_text_in_markdown() {
-    use pulldown_cmark::{Event, Options, Parser};
-    let folder = Folder::with("c/compose.yml", with_copies("3"));
-    let names = ["a`b", "~old~", "# notes", "1. kafka", "R&amp;D", "@shop/infra"];
-    for name in names {
-        folder.put(&format!("{name}/compose.yml"), with_copies("1"));
-        folder.put(&format!("{name}.toml"), "kafka_acks = 1");
-    }
-    let said = folder.call(&["drill", ".", "--format", "markdown"], 1).stdout;
-    let events: Vec<Event> = Parser::new_ext(&said, Options::all()).collect();
-    for path in names.iter().flat_map(|it| [format!("{it}/compose.yml"), format!("{it}.toml")]) {
-        assert!(events.contains(&Event::Code(path.as_str().into())), "{path}: {said}");
-    }
-}
-
-#[test]
-fn ignored_excluded_and_generated_files_are_left_out() {
+fn excluded_files_and_those_of_a_site_are_left_out() {
     let folder = Folder::with("live/compose.yml", with_copies("${N:-3}"));
+    folder.put("live/.env", "N=3\n");
     folder.put("old/compose.yml", with_copies("1"));
     folder.call(&["drill", "."], 1);
     for pattern in ["old", "./old/", "o*/*.yml"] {
         folder.call(&["drill", ".", "--exclude", pattern], 0);
     }
-    folder.put(".gitignore", "/old\n.env*\n");
+    folder.put("old/compose.yml", "");
     folder.put("site/en.txt", "min.insync.replicas=3\n");
     folder.put("site/.highwater-site", "00000000 en.txt\n");
     folder.call(&["drill", "."], 0);
@@ -257,7 +247,12 @@ fn the_chart_beside_named_values_has_their_version() {
 
 #[test]
 fn a_listing_names_transactions_as_not_judged() {
-    let row = |topic| format!("Topic: {topic} Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n");
+    let row = |topic| {
+        format!(
+            "Topic: {topic} PartitionCount: 1 ReplicationFactor: 2 Configs:\n\
+             Topic: {topic} Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n"
+        )
+    };
     let folder = Folder::with("a.txt", row("orders"));
     folder.put("b.txt", row("__transaction_state"));
     assert!(folder.call(&["drill", "a.txt"], 0).stdout.contains("  Transactions: "));

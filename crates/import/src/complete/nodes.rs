@@ -1,5 +1,6 @@
 //! Which nodes there are, and which of them are down.
 
+use crate::deployment::Tool;
 use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::*;
@@ -18,7 +19,9 @@ pub fn complete(kafka: Generation, reader: &mut Reader) {
     let is_listed =
         !reader.running.is_empty() || reader.topics.iter().any(|it| !it.partitions.is_empty());
     number(reader);
-    super::part::check(reader);
+    let is_part = super::part::check(reader);
+    super::ensemble::check(reader);
+    check_listed(is_part, reader);
     // Files of different clusters can disagree. Who has replicas is a broker.
     let partitions = reader.topics.iter().flat_map(|topic| &topic.partitions);
     for id in partitions.flat_map(|partition| &partition.replicas) {
@@ -69,11 +72,31 @@ fn number(reader: &mut Reader) {
     for mut node in std::mem::take(&mut reader.unnumbered) {
         // A node that is only a broker would hide a voter that the files lack.
         let may_vote = node.roles.value != Roles::Broker || node.roles.origin == Origin::Assumed;
-        let fits = |id: &u32| may_vote || !reader.voters.contains_key(id);
+        // A listing has only brokers.
+        let may_be_listed = node.roles.value != Roles::Controller;
+        let fits = |id: &u32| {
+            (may_vote || !reader.voters.contains_key(id))
+                && (may_be_listed || !reader.nodes.contains_key(id))
+        };
         next = (next..).find(|id| fits(id) && !reader.nodes.contains_key(id)).unwrap_or(next);
         node.id.value = mentioned.iter().copied().find(fits).unwrap_or(next);
         mentioned.remove(&node.id.value);
         reader.add_node(node);
+    }
+}
+
+/// Notes a listing that may be of another cluster: it has brokers that the files don't run. If the
+/// files show only some of the brokers, it must have one of those.
+fn check_listed(is_part: bool, reader: &mut Reader) {
+    let partitions = reader.topics.iter().flat_map(|topic| &topic.partitions);
+    let replicas = partitions.filter(|it| it.state.is_some()).flat_map(|it| &it.replicas);
+    let listed: BTreeSet<u32> = replicas.chain(&reader.running).copied().collect();
+    let described = brokers(reader).filter(|node| node.is_described);
+    let own: BTreeSet<u32> = described.map(|node| node.id.value).collect();
+    let others = crate::script::ranges(listed.difference(&own).copied());
+    let is_other = reader.has_all_nodes && !is_part || listed.is_disjoint(&own);
+    if is_other && !own.is_empty() && !listed.is_subset(&own) && !reader.has_unread_nodes() {
+        reader.note(None, Problem::OtherBrokers { ids: others });
     }
 }
 
@@ -148,10 +171,19 @@ fn assume_brokers(reader: &mut Reader) {
 /// Puts the brokers into racks in turn, where a file asks for racks without naming them.
 fn spread_over_racks(reader: &mut Reader) {
     let Some((racks, place)) = reader.unnamed_racks else { return };
+    // MSK has a zone for each subnet. Elsewhere, a listing of the brokers has the last word.
+    let is_msk = reader.cluster.deployment().tools.contains(&Tool::Msk);
+    if !is_msk && !reader.running.is_empty() {
+        return;
+    }
     let brokers = reader.nodes.values_mut().filter(|node| node.roles.value != Roles::Controller);
     for (node, rack) in brokers.zip((1..=racks).cycle()) {
         let name = format!("zone-{rack}");
         node.settings.set(Setting::new("broker.rack", name, Origin::Inferred(place)));
+    }
+    let mut racks = reader.nodes.values().filter_map(|node| node.settings.get("broker.rack"));
+    if !is_msk && racks.any(|it| it.origin == Origin::Inferred(place)) {
+        reader.note(place, Problem::ZonesAssumed);
     }
 }
 
@@ -223,8 +255,12 @@ fn check_offsets_topic(kafka: Generation, reader: &mut Reader) {
     // Most scripts are about something else.
     let is_unused = reader.home.is_some_and(|home| home.notation == Notation::Script)
         && reader.clients.iter().all(|client| client.settings.get("group.id").is_none());
-    let is_known = reader.knows_all_nodes() && !is_unused;
-    if is_known && !exists && factor > brokers as u64 && kafka.version() >= (0, 11, 0) {
+    if is_unused || exists || factor <= brokers as u64 || kafka.version() < (0, 11, 0) {
+        return;
+    }
+    if reader.knows_all_nodes() {
         reader.note(place, Problem::NoCoordinator { factor, brokers });
+    } else if !reader.has_note(|it| it.doubt().is_some()) {
+        reader.note(place, Problem::FewKnownBrokers { factor });
     }
 }

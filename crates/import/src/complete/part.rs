@@ -5,6 +5,7 @@
 //! or address the nodes of a whole cluster reach each other.
 
 use crate::ENOUGH;
+use crate::formats::ensemble::Ensemble;
 use crate::formats::server::{BOOTSTRAP, LOCAL, VOTERS, ZOOKEEPER};
 use crate::note::Problem;
 use crate::reader::Reader;
@@ -18,8 +19,14 @@ pub struct Servers {
     pub voters: BTreeMap<u32, String>,
     /// The host of each address in `controller.quorum.bootstrap.servers`.
     pub bootstrap: Vec<String>,
-    /// The number of addresses in `zookeeper.connect`.
-    pub zookeepers: Option<(usize, Place)>,
+    /// The host of each address in `zookeeper.connect`, for each node.
+    pub zookeepers: Vec<(Vec<String>, Place)>,
+    /// The lists of ZooKeeper's servers in its own files and containers.
+    pub ensembles: Vec<Ensemble>,
+    /// A server of ZooKeeper that may be in none of those, or can't reach the others.
+    pub stray: Option<Place>,
+    /// The node that gives each address to its clients.
+    pub advertised: BTreeMap<String, u32>,
     /// The hosts in the nodes' listeners, and the names of their Services.
     pub own_hosts: BTreeSet<String>,
     /// The hosts that only these files can start, whether or not they do.
@@ -29,14 +36,16 @@ pub struct Servers {
 }
 
 /// Notes a part of a cluster, unless a listing shows the rest. The nodes have their ids by now.
-pub fn check(reader: &mut Reader) {
+///
+/// Returns whether the files are a part.
+pub fn check(reader: &mut Reader) -> bool {
     let is_kraft = reader.metadata.is_some_and(|it| it.value == Metadata::KRaft);
     let found = match reader.metadata {
         Some(_) if is_kraft => outside_controllers(reader),
         Some(_) => outside_zookeepers(reader),
         None => None,
     };
-    let Some((name, place)) = reader.named.outside.or(found) else { return };
+    let Some((name, place)) = reader.named.outside.or(found) else { return false };
     // These would take the part for the whole.
     reader.forget(|it| matches!(it, Problem::OneZooKeeper | Problem::UnknownVoters { .. }));
     reader.has_all_nodes &= !is_kraft;
@@ -47,8 +56,12 @@ pub fn check(reader: &mut Reader) {
     let is_listed = !reader.running.is_empty() || reader.topics.iter().any(Topic::is_listed);
     // What wasn't read may have the other servers.
     if !is_listed && !reader.has_unread_nodes() {
-        reader.note(place, Problem::PartOfCluster { name });
+        let has_no_server = reader.named.ensembles.is_empty() && reader.named.stray.is_none();
+        let lacks_only_ensemble =
+            name == ZOOKEEPER && has_no_server && described(reader).count() >= ENOUGH;
+        reader.note(place, Problem::PartOfCluster { name, lacks_only_ensemble });
     }
+    true
 }
 
 fn described(reader: &Reader) -> impl Iterator<Item = &Node> {
@@ -82,10 +95,31 @@ fn outside_controllers(reader: &Reader) -> Option<(&'static str, Place)> {
     is_part.then_some((BOOTSTRAP, place))
 }
 
-/// Properties never run ZooKeeper. They count as whole with three brokers that name three servers.
-/// For one broker's file, the number of brokers is noted as unknown already.
-fn outside_zookeepers(reader: &Reader) -> Option<(&'static str, Place)> {
-    let (count, place) = reader.named.zookeepers.filter(|_| !reader.has_all_nodes)?;
-    let brokers = described(reader).count();
-    (brokers > 1 && brokers.min(count) < ENOUGH).then_some((ZOOKEEPER, place))
+/// Properties never run ZooKeeper, so its own files must list the servers that they name. For one
+/// broker's file, the number of brokers is noted as unknown already.
+fn outside_zookeepers(reader: &mut Reader) -> Option<(&'static str, Place)> {
+    let named = &reader.named;
+    let (hosts, place) = named.zookeepers.iter().min_by_key(|it| it.0.len())?;
+    let (is_alone, place, brokers) = (hosts.len() == 1, *place, described(reader).count());
+    if reader.has_all_nodes || brokers < 2 {
+        return None;
+    }
+    if brokers < ENOUGH || !named.lists_zookeepers() {
+        return Some((ZOOKEEPER, place));
+    }
+    let weak = named.ensembles.iter().find(|it| it.has_no_spare()).map(|it| it.place);
+    weak.or(is_alone.then_some(place)).into_iter().for_each(|it| reader.note_zookeeper(it));
+    None
+}
+
+impl Servers {
+    /// Whether ZooKeeper's lists have every host that the nodes name, perhaps without its domain.
+    pub fn lists_zookeepers(&self) -> bool {
+        let is_short = |short: &str, long: &str| long.split('.').next() == Some(short);
+        let is_listed = |host: &String| {
+            let mut listed = self.ensembles.iter().flat_map(Ensemble::hosts);
+            listed.any(|it| it == host || is_short(it, host) || is_short(host, it))
+        };
+        self.zookeepers.iter().flat_map(|it| &it.0).all(is_listed)
+    }
 }

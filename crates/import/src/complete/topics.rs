@@ -5,6 +5,7 @@ use crate::note::Problem;
 use crate::reader::Reader;
 use crate::setup::*;
 use highwater_protocol::group::OFFSETS_TOPIC;
+use highwater_scenario::generation::Generation;
 
 /// Puts listed partitions in order, and notes what a listing lacks.
 pub fn place_partitions(reader: &mut Reader) {
@@ -125,11 +126,10 @@ pub fn complete(reader: &mut Reader) {
         }
     }
     notes.into_iter().for_each(|(place, problem)| reader.note(place, problem));
-    ask_for_more(reader);
 }
 
 /// What a listing of topics can't tell.
-fn ask_for_more(reader: &mut Reader) {
+pub fn ask_for_more(kafka: Generation, reader: &mut Reader) {
     let listed = || reader.topics.iter().filter(|topic| topic.is_listed());
     if listed().next().is_none() {
         return;
@@ -138,10 +138,18 @@ fn ask_for_more(reader: &mut Reader) {
     let has_min_isr = reader.topics.iter().any(|topic| topic.settings.get(MIN_ISR).is_some())
         || reader.cluster.get(MIN_ISR).is_some()
         || reader.nodes.values().any(|node| node.is_described);
+    // Only a topic's heading has its settings. Older tools leave out those that it inherits.
+    let hides_min_isr = |topic: &Topic| {
+        let has_heading = matches!(topic.replication_factor.origin, Origin::File(_));
+        topic.settings.get(MIN_ISR).is_none() && (!has_heading || kafka.version() < (2, 4, 0))
+    };
+    let is_hidden = reader.home.is_none() && listed().any(hides_min_isr);
     if lacks_offsets {
         reader.note(None, Problem::NoOffsetsTopic);
     }
-    if !has_min_isr {
+    if is_hidden {
+        reader.note(None, Problem::HiddenMinIsr);
+    } else if !has_min_isr {
         reader.note(None, Problem::NoMinIsr);
     }
 }

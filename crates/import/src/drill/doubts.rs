@@ -24,6 +24,10 @@ impl<'a> Doubts<'a> {
             {
                 None
             }
+            // Nothing else shows what a failure does to the files' groups.
+            _ if note.problem == Problem::NoOffsetsTopic => {
+                (setup.home.is_none() && setup.groups().next().is_some()).then_some(Doubt::Beside)
+            }
             // A skipped line of any other file leaves the nodes as they are.
             Some(Format::Compose | Format::Kubernetes | Format::Strimzi | Format::HelmValues) => {
                 note.doubt()

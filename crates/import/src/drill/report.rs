@@ -1,6 +1,7 @@
 //! The result of a drill, as `highwater drill --json` prints it.
 
 use super::edit::Edit;
+use highwater_words::{Lang, texts};
 use serde::{Deserialize, Serialize};
 
 /// What single failures do to a setup.
@@ -93,6 +94,15 @@ pub struct DrillSetup {
 }
 
 impl DrillReport {
+    /// Turns a pass into "can't tell", because a file wasn't read.
+    pub fn deny_pass(&mut self, lang: Lang) {
+        if self.passed {
+            (self.result, self.passed) = (DrillResult::CannotTell, false);
+            self.headline = texts(lang).drill.cannot_tell_whole.to_owned();
+            self.covers.clear();
+        }
+    }
+
     pub(crate) fn empty(
         kafka: String,
         result: DrillResult,

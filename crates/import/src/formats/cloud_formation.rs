@@ -9,6 +9,8 @@ use crate::syntax::{Entry, properties};
 use base64::Engine;
 use std::collections::BTreeMap;
 
+const RUNNING_REVISION: &str = "CurrentBrokerSoftwareInfo.ConfigurationRevision";
+
 /// What all files say of MSK.
 #[derive(Default)]
 pub struct Stack {
@@ -36,8 +38,10 @@ impl Stack {
     fn resolved(&self, entry: Entry) -> Entry {
         match self.parameters.get(&entry.value) {
             Some(default) => {
-                let source = Entry { place: default.place, ..entry.with_value(&default.value) };
-                entry.following(entry.value.trim_matches(['$', '{', '}']), &source)
+                let (name, place) = (entry.value.trim_matches(['$', '{', '}']), default.place);
+                let default_of = Some(name.to_owned());
+                let source = Entry { place, default_of, ..entry.with_value(&default.value) };
+                entry.following(name, &source)
             }
             None => entry,
         }
@@ -82,6 +86,9 @@ pub fn read(stack: &Stack, reader: &mut Reader) {
         let configuration = named.or(printed).map(|it| it.1.clone());
         clusters.push(Cluster { configuration, ..cluster(resource, stack) });
     }
+    let values = |path| Vec::from_iter(stack.resources.iter().filter_map(|it| it.1.text_at(path)));
+    let (running, printed) = (values(RUNNING_REVISION), values("Revision"));
+    reader.is_printed |= !running.is_empty() && (printed.is_empty() || printed == running);
     let are_spare = clusters.iter().all(|it| it.configuration.is_none());
     let spare = all.into_iter().filter(|_| are_spare).map(|it| it.1).collect();
     msk::read(&clusters, spare, Notation::Msk, reader);
@@ -107,7 +114,7 @@ fn cluster(resource: &Yaml, stack: &Stack) -> Cluster {
 
 /// The texts of a function such as `Fn::GetAtt` are one value.
 fn revision(cluster: &Yaml) -> Option<Entry> {
-    let paths = ["ConfigurationInfo.Revision", "CurrentBrokerSoftwareInfo.ConfigurationRevision"];
+    let paths = ["ConfigurationInfo.Revision", RUNNING_REVISION];
     let node = paths.iter().find_map(|path| cluster.at(path))?;
     let texts: Vec<String> = node.flatten().into_iter().map(|it| it.value).collect();
     Some(Entry::new("Revision", &texts.join("."), node.place))

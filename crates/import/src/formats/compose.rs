@@ -5,6 +5,7 @@ mod mounts;
 mod project;
 
 use super::containers::{self, Service};
+use super::deciding;
 use super::image::Image;
 use super::others::mentions_kafka;
 use crate::note::Problem;
@@ -132,6 +133,14 @@ pub fn read(
         mounts.for_each(|it| it.is_persistent &= it.source.as_ref() != Some(name));
     }
     let is_kafkas = containers::read(&services, reader);
+    // A service has its commands only as texts, with the defaults filled in.
+    let definitions = documents.iter().flat_map(self::services).filter(|_| is_kafkas);
+    let commands = definitions.flat_map(|(_, it)| COMMANDS.map(|key| it.get(key))).flatten();
+    for (text, place) in commands.filter_map(containers::command) {
+        let values = deciding::find(&text, place);
+        let is_kafkas = |_: &&Entry| mentions_kafka("", &text);
+        values.iter().filter(is_kafkas).for_each(|it| reader.note_default(&project.filled(it)));
+    }
     for inline in documents.iter().filter_map(|it| it.get("configs")) {
         reader.account_for(&inline.flatten());
     }

@@ -1,31 +1,84 @@
 //! ZooKeeper's own lists of its servers.
 
+use super::server::LOCAL;
 use crate::ENOUGH;
+use crate::setup::Place;
+use std::collections::BTreeMap;
 
-/// Of `server.1=a:2888:3888;2181 server.2=...`, or of `a:2888:3888;b:2888:3888`.
-fn members(list: &str) -> impl Iterator<Item = &str> {
-    list.split([' ', ',', ';', '\n']).filter(|it| it.matches(':').count() >= 2)
+/// The servers that one of them knows, by their ids. A standalone server knows none.
+#[derive(Clone)]
+pub struct Ensemble {
+    members: BTreeMap<String, Member>,
+    pub place: Place,
 }
 
-/// In lower case.
-pub fn hosts(list: &str) -> Vec<String> {
-    let host = |member: &str| {
-        let address = member.rsplit('=').next().unwrap_or_default();
-        address.split(':').next().unwrap_or_default().to_ascii_lowercase()
-    };
-    members(list).map(host).collect()
+#[derive(Clone)]
+struct Member {
+    /// In lower case.
+    host: String,
+    port: String,
+    votes: bool,
 }
 
-/// Whether a list has servers, and none of its voters may fail. An observer doesn't vote.
-pub fn has_no_spare(list: &str) -> bool {
-    (1..ENOUGH).contains(&members(list).filter(|it| !it.contains(":observer")).count())
-}
+impl Ensemble {
+    /// From `server.1=a:2888:3888;2181 server.2=...`, or from `a:2888:3888;b:2888:3888`.
+    pub fn of_list(list: &str, place: Place) -> Ensemble {
+        let member = |(number, text): (usize, &str)| {
+            let (key, address) = text.split_once('=').unwrap_or(("", text));
+            let id = key.strip_prefix("server.").map_or(number.to_string(), str::to_owned);
+            let end = address.find(']').unwrap_or(0);
+            let (host, ports) = address.split_at(end + address[end..].find(':')?);
+            let (host, port) = (host.trim_matches(['[', ']']), ports.split(':').nth(1)?);
+            let votes = !ports.contains(":observer");
+            Some((id, Member { host: host.to_ascii_lowercase(), port: port.to_owned(), votes }))
+        };
+        let items = list.split([' ', ',', ';', '\n']).map(|it| it.trim_matches(['"', '\'']));
+        let items = items.filter(|it| it.matches(':').count() >= 2 && !it.starts_with('['));
+        Ensemble { members: (1..).zip(items).filter_map(member).collect(), place }
+    }
 
-/// The list in a file such as `zoo.cfg`; empty for other files, and for templates.
-pub fn of_file(text: &str) -> String {
-    let is_member = |line: &&str| {
-        let id = line.split_once('=').and_then(|(key, _)| key.trim().strip_prefix("server."));
-        id.is_some_and(|id| id.parse::<u32>().is_ok())
-    };
-    Vec::from_iter(text.lines().filter(is_member)).join("\n")
+    /// From a file such as `zoo.cfg`, or the output of `zkCli.sh config`. `None` for other files.
+    pub fn of_file(text: &str, place: Place) -> Option<Ensemble> {
+        let pairs = || text.lines().filter_map(|line| line.split_once('='));
+        let is_member = |(key, _): &(&str, &str)| {
+            key.trim().strip_prefix("server.").is_some_and(|id| id.parse::<u32>().is_ok())
+        };
+        let members =
+            pairs().filter(is_member).map(|it| format!("{}={} ", it.0.trim(), it.1.trim()));
+        let ensemble = Ensemble::of_list(&members.collect::<String>(), place);
+        let has = |name| pairs().any(|(key, _)| key.trim() == name);
+        // The list can be in a file of its own.
+        let is_standalone = has("dataDir") && has("clientPort") && !has("dynamicConfigFile");
+        (!ensemble.is_standalone() || is_standalone).then_some(ensemble)
+    }
+
+    pub fn is_standalone(&self) -> bool {
+        self.members.is_empty()
+    }
+
+    pub fn hosts(&self) -> impl Iterator<Item = &str> + Clone {
+        self.members.values().map(|member| &*member.host)
+    }
+
+    /// Whether it has servers, and none of its voters may fail. An observer doesn't vote.
+    pub fn has_no_spare(&self) -> bool {
+        (1..ENOUGH).contains(&self.members.values().filter(|it| it.votes).count())
+    }
+
+    /// Whether each server has an address of its own.
+    pub fn is_distinct(&self) -> bool {
+        let all = Vec::from_iter(self.members.values().map(|it| (&it.host, &it.port)));
+        (1..all.len()).all(|at| !all[..at].contains(&all[at]))
+    }
+
+    /// A server may call itself `0.0.0.0`.
+    pub fn agrees_with(&self, other: &Ensemble) -> bool {
+        let is_same = |(one, other): (&Member, &Member)| {
+            let is_local = [one, other].iter().any(|it| LOCAL.contains(&&*it.host));
+            (one.host == other.host || is_local)
+                && (&one.port, one.votes) == (&other.port, other.votes)
+        };
+        self.members.keys().eq(other.members.keys())
+            && self.members.values().zip(other.members.values()).all(is_same)
+    }
 }

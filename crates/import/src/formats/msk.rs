@@ -69,8 +69,11 @@ pub fn read(
     if is_express {
         reader.cluster.set_defaults("Amazon MSK Express", &EXPRESS);
         reader.has_fixed_topics = true;
+        let instance = cluster.and_then(|it| it.instance.as_ref());
+        instance.into_iter().for_each(|it| reader.note_default(&it.renamed(EXPRESS[0].0)));
     }
     if let Some(Configuration { text, entries }) = configuration {
+        reader.note_default(text);
         if text.is_unresolved() && !text.value.contains('=') {
             reader.unusable(text);
         }

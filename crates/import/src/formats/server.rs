@@ -1,9 +1,11 @@
 //! The settings of one broker or controller, whichever file they come from.
 
 use crate::allowed::{Level, node_id};
+use crate::note::Problem;
 use crate::reader::{Reader, Spell};
 use crate::setup::*;
 use crate::syntax::{Entry, find};
+use std::collections::BTreeSet;
 
 pub const VOTERS: &str = "controller.quorum.voters";
 pub const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
@@ -47,8 +49,7 @@ impl Server {
             reader.metadata = Some(roles.origin.of(Metadata::KRaft));
             read_quorum(entries, reader);
         } else if let Some(entry) = given(ZOOKEEPER) {
-            let count = hosts(&entry.value).len();
-            reader.named.zookeepers = reader.named.zookeepers.max(Some((count, entry.place)));
+            reader.named.zookeepers.push((hosts(&entry.value), entry.place));
             reader.metadata.get_or_insert(Origin::File(entry.place).of(Metadata::ZooKeeper));
         }
         if let Some(entry) = given("inter.broker.protocol.version") {
@@ -57,6 +58,7 @@ impl Server {
         // With -1, the cluster gives the broker its id.
         let id = ["node.id", "broker.id"].into_iter().filter_map(given).find(|id| id.value != "-1");
         let id = reader.count(id, 0..=i32::MAX as u32);
+        check_addresses(entries, id, reader);
         Server { id, roles, settings: reader.settings(Level::Server, entries, spell) }
     }
 
@@ -71,6 +73,34 @@ impl Server {
             None => reader.unnumbered.push(node),
         }
     }
+}
+
+/// Notes an address that stands for several servers: in one list, or as that of several nodes.
+fn check_addresses(entries: &[Entry], id: Option<Sourced<u32>>, reader: &mut Reader) {
+    let note = |entry: &Entry, reader: &mut Reader| {
+        reader.note(entry.place, Problem::SameAddress { name: entry.name() });
+    };
+    for entry in ADDRESSES[4..].iter().filter_map(|key| find(entries, key)) {
+        let mut seen = BTreeSet::new();
+        if !list(&entry.value).all(|it| seen.insert(plain(it))) {
+            note(entry, reader);
+        }
+    }
+    let advertised = find(entries, "advertised.listeners").filter(|it| !it.is_unresolved());
+    let Some((entry, id)) = advertised.zip(id) else { return };
+    // Without a host, each node gives its own name.
+    for address in list(&entry.value).filter(|it| !host(it).is_empty()) {
+        if *reader.named.advertised.entry(plain(address)).or_insert(id.value) != id.value {
+            note(entry, reader);
+        }
+    }
+}
+
+/// `host:port`, the same for each way to write an address. Only ZooKeeper's may lack its port.
+fn plain(address: &str) -> String {
+    let host = Some(host(address)).filter(|it| !LOCAL.contains(&&**it)).unwrap_or_default();
+    let rest = address.rsplit([']', '@']).next().and_then(|it| it.rsplit_once(':'));
+    format!("{host}:{}", rest.and_then(|it| it.1.split('/').next()).unwrap_or("2181"))
 }
 
 /// Whether a mounted file has a server's settings. Other programs have a `server.properties` too.
@@ -100,6 +130,7 @@ pub fn roles(text: &str) -> Option<Roles> {
 
 fn read_quorum(entries: &[Entry], reader: &mut Reader) {
     if let Some(entry) = find(entries, VOTERS) {
+        reader.note_default(entry);
         let setting = Setting::new(VOTERS, "", Origin::File(entry.place));
         reader.voter_lists.push(Setting { written: entry.written.clone(), ..setting });
         for voter in list(&entry.value) {

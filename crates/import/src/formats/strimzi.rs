@@ -9,6 +9,7 @@ use crate::setup::{Metadata, Node, Notation, Origin, Roles, Sourced};
 use crate::spelling::letters;
 use crate::syntax::Entry;
 use crate::syntax::yaml::Yaml;
+use std::collections::BTreeSet;
 
 const KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KafkaTopic", "KafkaConnect"];
 
@@ -80,12 +81,13 @@ pub fn read(resources: &[Yaml], reader: &mut Reader) {
     if let Some([_, again]) = names.windows(2).find(|pair| pair[0].value == pair[1].value) {
         reader.note(again.place, Problem::PoolTwice { name: again.value.clone() });
     }
+    let mut taken = pools.iter().flat_map(|pool| own_ids(pool)).map(|id| id.value).collect();
     for pool in &pools {
         let list = pool.at("spec.roles");
         let names = list.iter().flat_map(|list| list.items()).filter_map(Yaml::text);
         let roles = server::roles(&names.collect::<String>()).unwrap_or(Roles::Broker);
         let roles = list.map_or(Origin::Assumed, |list| Origin::File(list.place)).of(roles);
-        add_nodes(pool, "spec", roles, reader);
+        add_nodes(pool, "spec", roles, &mut taken, reader);
     }
     match (kafka, pools.first()) {
         (Some(kafka), _) => read_kafka(kafka, !pools.is_empty(), reader),
@@ -135,15 +137,22 @@ fn read_kafka(kafka: &Yaml, has_pools: bool, reader: &mut Reader) {
         reader.note(kafka.place, Problem::NeedsResource { kind: "KafkaNodePool" });
     }
     if !has_pools {
-        add_nodes(kafka, "spec.kafka", Origin::Assumed.of(Roles::Broker), reader);
+        let roles = Origin::Assumed.of(Roles::Broker);
+        add_nodes(kafka, "spec.kafka", roles, &mut BTreeSet::new(), reader);
     }
     if let Some(rack) = kafka.at("spec.kafka.rack") {
         reader.unnamed_racks = Some((3, rack.place));
     }
 }
 
-/// The nodes that the map at `path` asks for.
-fn add_nodes(resource: &Yaml, path: &str, roles: Sourced<Roles>, reader: &mut Reader) {
+/// The nodes that the map at `path` asks for. `taken` are the ids of all pools so far.
+fn add_nodes(
+    resource: &Yaml,
+    path: &str,
+    roles: Sourced<Roles>,
+    taken: &mut BTreeSet<u32>,
+    reader: &mut Reader,
+) {
     let Some(spec) = resource.at(path) else { return };
     let Some(count) = reader.count(spec.entry_at("replicas").as_ref(), 0..=NODES_MAX) else {
         return;
@@ -156,15 +165,32 @@ fn add_nodes(resource: &Yaml, path: &str, roles: Sourced<Roles>, reader: &mut Re
     if roles.value != Roles::Broker {
         reader.metadata = Some(roles.origin.of(Metadata::KRaft));
     }
-    let known = resource.items_at("status.nodeIds").iter();
-    let mut known = known.filter_map(|id| Some(Origin::File(id.place).of(node_id(id.text()?)?)));
-    for _ in 0..count.value {
-        let next =
-            reader.nodes.values().rfind(|node| node.is_described).map_or(0, |it| it.id.value + 1);
-        let id = known.next().unwrap_or(Origin::Default("Strimzi").of(next));
+    // The order of Strimzi's `NodeIdAssignor`.
+    let lowest = (0..).map(|id| Origin::Default("Strimzi").of(id));
+    let new = next_ids(resource).into_iter().flatten().chain(lowest);
+    let ids = own_ids(resource).chain(new.filter(|id| taken.insert(id.value)));
+    for id in ids.take(count.value as usize) {
         reader.add_node(Node { origin: count.origin, is_described: true, ..Node::new(id, roles) });
     }
     reader.has_all_nodes = true;
+}
+
+fn own_ids(pool: &Yaml) -> impl Iterator<Item = Sourced<u32>> {
+    let all = pool.items_at("status.nodeIds").iter();
+    all.filter_map(|id| Some(Origin::File(id.place).of(node_id(id.text()?)?)))
+}
+
+/// The ids in an annotation such as `[3, 10-19, 29-20]`. The operator ignores one with an error.
+fn next_ids(pool: &Yaml) -> Option<impl Iterator<Item = Sourced<u32>>> {
+    let list = pool.at("metadata.annotations")?.get("strimzi.io/next-node-ids")?;
+    let range = |item: &str| {
+        let (first, last) = item.split_once('-').unwrap_or((item, item));
+        let (first, last) = (node_id(first.trim())?, node_id(last.trim())?);
+        Some((first..=last).chain((last..=first).rev()))
+    };
+    let items = list.text()?.trim().strip_prefix('[')?.strip_suffix(']')?.split(',');
+    let ids = items.map(range).collect::<Option<Vec<_>>>()?.into_iter().flatten();
+    Some(ids.map(|id| Origin::File(list.place).of(id)))
 }
 
 fn note_storage(spec: &Yaml, is_broker: bool, reader: &mut Reader) {

@@ -85,6 +85,7 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
         // A topic in another cluster's module belongs to that one.
         let is_in = |topic: &Value, it: &Value| topic.scope.path.starts_with(&it.scope.path);
         topics.retain(|(topic, _)| is_in(topic, own) || !owners.iter().any(|it| is_in(topic, it)));
+        all.at(own, "topics").iter().for_each(|map| note_default(map, reader));
         let of_module = match all.at(own, "topics") {
             Some(map) if map.node.text().is_some_and(|it| !it.is_empty()) => vec![map],
             map => map.iter().flat_map(Value::children).collect(),
@@ -98,6 +99,7 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
         all.add_topic(topic, tool, &mut uses, reader);
     }
     all.account_for_others(&mut uses, reader);
+    all.note_default_elements(reader);
     for topic in &mut reader.topics {
         let users = topic.replication_factor.origin.place().and_then(|place| uses.get(&place));
         users.into_iter().flatten().for_each(|tool| topic.settings.deployed_by(*tool));
@@ -112,6 +114,13 @@ pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader)
     replaced.into_iter().for_each(|(key, block)| reader.not_followed(block.place, key));
     all.skipped.into_iter().for_each(|place| reader.not_followed(place, "module"));
     true
+}
+
+/// Notes topics or clusters that only a variable's default lists.
+fn note_default(all: &Value, reader: &mut Reader) {
+    if let Some(name) = all.scope.default_of {
+        reader.note(all.node.place, Problem::OnlyDefault { name: name.to_owned() });
+    }
 }
 
 /// Whether a change of some other resource can have a topic or a cluster replaced.
@@ -171,12 +180,23 @@ impl<'a> Modules<'a> {
             let name = "min.insync.replicas".to_owned();
             reader.note(open.text.place, Problem::Unresolved { name });
         }
+        config.iter().for_each(|it| reader.note_default(&it.text));
         let config = config.map_or(Vec::new(), |it| it.entries);
         let created =
             reader.create_topic(&name, [partitions.as_ref(), factor.as_ref()], &config, tool);
         if let Some(created) = created.filter(|_| ignores_edits(topic.node)) {
             created.settings.deployed_by(IGNORED);
         }
+    }
+
+    fn note_default_elements(&self, reader: &mut Reader) {
+        let is_kafkas = |(call, _): &(&Yaml, Value)| {
+            let source = call.text_at("source").unwrap_or_default();
+            ["kafka", "msk", "topic"].iter().any(|word| source.contains(word))
+        };
+        let resources = [CLUSTER, KAFKA_TOPIC, MSK_TOPIC].map(|it| self.repeated(it)).concat();
+        let calls = self.repeated("module.").into_iter().filter(is_kafkas);
+        calls.chain(resources).for_each(|(_, elements)| note_default(&elements, reader));
     }
 
     /// Resources of other providers, and modules that aren't here, can have topics or clusters.
@@ -249,14 +269,18 @@ impl<'a> Modules<'a> {
         };
         let is_open = entries.iter().any(|it| it.key.contains(['$', '%', '(', '{']));
         entries.retain(|_| !is_open);
+        let text = Entry::new("server_properties", if is_open { "${}" } else { "" }, node.place);
         Some(Configuration {
-            text: Entry::new("server_properties", if is_open { "${}" } else { "" }, node.place),
+            text: Entry { default_of: scope.default_of.map(Into::into), ..text },
             entries: entries.into_iter().map(|it| self.filled(it, &scope)).collect(),
         })
     }
 
     fn subnets(&self, block: &Value<'a>, path: &'a str) -> Option<(usize, Place)> {
-        self.at(block, path).map(|list| (list.node.items().len(), list.node.place))
+        let list = self.at(block, path)?;
+        // A default says nothing of the deployment's zones.
+        let count = if list.scope.default_of.is_some() { 0 } else { list.node.items().len() };
+        Some((count, list.node.place))
     }
 
     /// The configuration that an ARN refers to, if that is exactly one.

@@ -25,6 +25,7 @@ pub struct Core {
     topics: BTreeMap<String, u32>,
     labels: Vec<String>,
     has_weak_producer: bool,
+    uses_zookeeper: bool,
 }
 
 impl Core {
@@ -52,6 +53,7 @@ impl Core {
             topics: created.map(|it| (it.name.clone(), it.replication_factor.value)).collect(),
             labels: own.iter().flat_map(|file| files.outlines[*file].labels.clone()).collect(),
             has_weak_producer: acks.any(|acks| acks.value != "all"),
+            uses_zookeeper: !reader.named.zookeepers.is_empty(),
             peers: reader.peers,
             files: own,
         })
@@ -83,6 +85,7 @@ impl Core {
         self.ids.extend(&other.ids);
         self.peers.extend(other.peers.iter().cloned());
         self.brokers += other.brokers;
+        self.uses_zookeeper |= other.uses_zookeeper;
         self.topics.extend(other.topics.clone());
     }
 }
@@ -100,6 +103,9 @@ pub fn find(files: &Files, patches: &BTreeSet<usize>) -> (Vec<Core>, BTreeMap<us
         pieces(files, patches).into_iter().partition(|it| it.is_cluster);
     let (loose, mut cores): (Vec<Core>, Vec<Core>) = clusters.into_iter().partition(Core::is_loose);
     join(loose, &mut cores);
+    let (ensembles, parts): (Vec<Core>, Vec<Core>) =
+        parts.into_iter().partition(|it| it.format == Format::ZooKeeper);
+    ensembles.iter().for_each(|ensemble| attach_ensemble(ensemble, &mut cores));
     let unpaired = attach(parts, &mut cores);
     // Of files that were named, the later one counts.
     cores.iter_mut().filter(|core| core.is_named).for_each(|core| core.files.sort_unstable());
@@ -280,6 +286,13 @@ fn join(loose: Vec<Core>, cores: &mut Vec<Core>) {
             None => cores.push(own),
         }
     }
+}
+
+/// Gives a file of ZooKeeper to the nearest clusters, if they use ZooKeeper.
+fn attach_ensemble(ensemble: &Core, cores: &mut [Core]) {
+    let best = cores.iter().map(|core| closeness(core, ensemble)).max();
+    let nearest = cores.iter_mut().filter(|core| Some(closeness(core, ensemble)) == best);
+    nearest.filter(|core| core.uses_zookeeper).for_each(|core| core.take(ensemble));
 }
 
 /// Gives clients and topics to the nearest cluster. Those that are as near to several, or to none,

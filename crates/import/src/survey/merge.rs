@@ -54,7 +54,9 @@ pub fn all(
         let path = paths::normal(name);
         let file = path.strip_prefix(&survey.root).unwrap_or(&path).to_owned();
         let doubt = DrillDoubt { setup: String::new(), file, reason: "Unread".to_owned() };
-        match known.is_some_and(|known| !is_named && known.accepts(&doubt, "", 0)) {
+        // Without a setup, a pass would have checked nothing.
+        let may_accept = !is_named && !setups.is_empty();
+        match known.is_some_and(|known| may_accept && known.accepts(&doubt, "", 0)) {
             true => whole.not_judged.push(t.of_setup(t.known, &message)),
             false => whole.cannot_tell.push(message),
         }
@@ -66,9 +68,8 @@ pub fn all(
     if whole.result == DrillResult::Passed && !whole.doubts.is_empty() {
         whole.headline = t.accepted.to_owned();
     }
-    if whole.result == DrillResult::Passed && !whole.cannot_tell.is_empty() {
-        (whole.result, whole.passed) = (DrillResult::CannotTell, false);
-        whole.headline = t.cannot_tell_whole.to_owned();
+    if !whole.cannot_tell.is_empty() {
+        whole.deny_pass(lang);
     }
     whole.warnings.extend(survey.errors(lang));
     whole.covers.retain(|_| whole.passed);

@@ -155,9 +155,20 @@ fn unified(name: &str, old: &str, new: &str, context: usize) -> String {
     let path = crate::paths::normal(name);
     // `patch` reads a name with spaces only if a tab ends it.
     let end = if path.contains(' ') { "\t" } else { "" };
-    let [from, to] = ["a", "b"].map(|side| format!("{side}/{}{end}", path.trim_start_matches('/')));
+    let [from, to] =
+        ["a", "b"].map(|side| quoted(&format!("{side}/{}", path.trim_start_matches('/'))) + end);
     let diff = TextDiff::from_lines(old, new);
     diff.unified_diff().context_radius(context).header(&from, &to).to_string()
+}
+
+/// A name as Git writes it in a diff.
+fn quoted(path: &str) -> String {
+    let is_special = |c: char| c.is_ascii_control() || c == '"';
+    let escaped = |c: char| if is_special(c) { format!("\\{:03o}", c as u8) } else { c.into() };
+    match path.contains(is_special) {
+        true => format!("\"{}\"", path.chars().map(escaped).collect::<String>()),
+        false => path.to_owned(),
+    }
 }
 
 impl Patch {

@@ -2,9 +2,10 @@
 
 use super::kustomize::{self, Overlays};
 use super::{Files, Group, Source, compose, later, render};
-use crate::formats::{deciding, ensemble, is_values_file, others};
+use crate::formats::ensemble::Ensemble;
+use crate::formats::{deciding, is_values_file, others};
 use crate::reader::Choice;
-use crate::setup::Format;
+use crate::setup::{Format, Place};
 use crate::syntax::shell;
 use crate::{Input, Note, Problem, paths};
 use std::collections::{BTreeMap, BTreeSet};
@@ -45,12 +46,13 @@ pub fn find(
         let rendered = |commands| Problem::Unrendered { commands };
         let is_aside = is_own || overlays.patches.contains(&file) || others::is_example(name);
         let lacks_variables = || !variables[1].is_empty() && lacks_variables(files, text);
+        let ensemble = || Ensemble::of_file(text, Place { file, line: 1 });
         match files.is_named(file) {
             _ if let Some(problem) = unpaired.get(&file) => return refused(problem.clone()),
             _ if overlaid.contains(&file) => return refused(rendered(render::overlay(name))),
             false if is_aside => return None,
             _ if later::changes(files, file, &targets) => return refused(Problem::Layer),
-            _ if has_zookeeper && ensemble::has_no_spare(&ensemble::of_file(text)) => {
+            _ if has_zookeeper && ensemble().is_some_and(|it| it.has_no_spare()) => {
                 return refused(Problem::OneZooKeeper);
             }
             _ if let Some(it) = render::layer(files, file, groups) => return refused(rendered(it)),

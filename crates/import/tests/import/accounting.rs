@@ -50,7 +50,7 @@ fn pods(variables: &str, keys: &str) -> String {
     )
 }
 
-fn msk(brokers: &str, settings: &str) -> String {
+pub fn msk(brokers: &str, settings: &str) -> String {
     format!(
         "resource \"aws_msk_cluster\" \"bus\" {{\n number_of_broker_nodes = {brokers}\n \
          configuration_info {{ arn = aws_msk_configuration.own.arn }}\n}}\n\
@@ -58,7 +58,7 @@ fn msk(brokers: &str, settings: &str) -> String {
     )
 }
 
-fn topic(arguments: &str) -> String {
+pub fn topic(arguments: &str) -> String {
     format!("resource \"kafka_topic\" \"it\" {{\n{arguments}\n}}\n")
 }
 
@@ -129,8 +129,8 @@ fn terraforms_variables_have_their_order() {
     ] {
         check(&[("main.tf", &main), other, ("terraform.tfvars", "least = 2")], expected);
     }
-    let object = "variable \"size\" { default = { nodes = 3 } }\n";
-    check(&[("main.tf", &(msk("var.size.nodes", "") + object + &"# ?\n".repeat(400)))], PASS);
+    let object = "locals { size = { nodes = 3 } }\n";
+    check(&[("main.tf", &(msk("local.size.nodes", "") + object + &"# ?\n".repeat(400)))], PASS);
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn every_source_of_composes_variables_counts() {
         ((".env.example", "N=2"), PASS),
         (("up.sh", "N=2 docker compose up"), OPEN),
     ] {
-        check(&[("compose.yml", &nodes), other], expected);
+        check(&[("compose.yml", &nodes), (".env", "N=3"), other], expected);
     }
 }
 
@@ -360,7 +360,8 @@ fn variables_count_wherever_a_caller_of_compose_gets_them() {
     ] {
         let named = survey::references(&Input { name: "up.sh", text: script });
         assert!(survey::may_matter(&Input { name, text }) || named.contains(&name.to_owned()));
-        check(&[("compose.yml", &nodes), ("up.sh", script), (name, text)], expected);
+        let own = (".env", "N=3");
+        check(&[("compose.yml", &nodes), own, ("up.sh", script), (name, text)], expected);
     }
 }
 

@@ -37,7 +37,8 @@ fn pods(name: &str, replicas: u8, settings: &str) -> String {
 fn zookeeper_pods(replicas: u8) -> String {
     format!(
         "---\nkind: StatefulSet\nmetadata: {{ name: zk }}\nspec:\n replicas: {replicas}\n \
-         serviceName: keepers\n template: {{ spec: {{ containers: [{{ image: zookeeper }}] }} }}\n"
+         serviceName: keepers\n template:\n  spec:\n   containers:\n   - image: zookeeper\n     \
+         command: [start-zookeeper, --servers={replicas}]\n"
     )
 }
 
@@ -69,7 +70,7 @@ fn layouts(settings: &str) -> Vec<Vec<(&'static str, String)>> {
         project(&broker, &controller),
         project(&broker, ""),
         project(&old(ZOOKEEPERS), ""),
-        project(&old(ZOOKEEPERS), "  zk: { image: zookeeper }\n"),
+        project(&old(ZOOKEEPERS), &zookeeper),
         project(&old("zk:2181"), &zookeeper),
         vec![
             ("compose.yml", with_file.to_owned()),
@@ -210,15 +211,25 @@ fn a_whole_cluster_passes_by_any_names() {
         check(&[("compose.yml", &with(&format!("BOOTSTRAP_SERVERS: {addresses}")))], PASS);
         let settings = |id| format!("broker.id={id}\nzookeeper.connect={addresses}/bus\n{SOUND}");
         let brokers = [1, 2, 3].map(|id| service(&format!("k{id}"), &settings(id))).concat();
-        let zookeeper = |id| format!("  n#:\n    image: zookeeper\n    {keys}\n").replace('#', id);
+        let list = addresses.replace(',', ":1,") + ":1";
+        let server = format!(
+            "  n#:\n    image: zookeeper\n    {keys}\n    environment:\n      ZOO_SERVERS: {list}\n"
+        );
+        let zookeeper = |id| server.replace('#', id);
         let zookeepers = ["1", "2", "3"].map(zookeeper).concat();
         check(&[("compose.yml", &format!("services:\n{brokers}{zookeepers}"))], PASS);
         let [a, b, c] = [1, 2, 3].map(settings);
-        check(&[("1.properties", &a), ("2.properties", &b), ("3.properties", &c)], PASS);
+        let line = |(id, address)| format!("server.{id}={address}\n");
+        let own: String = (1..).zip(list.split(',')).map(line).collect();
+        check(
+            &[("1.properties", &a), ("2.properties", &b), ("3.properties", &c), ("zoo.cfg", &own)],
+            PASS,
+        );
     }
     let settings = |id| format!("broker.id={id}\nzookeeper.connect=z1,z2,z3\n{SOUND}");
+    let server = "{ build: z, environment: [ZOO_SERVERS=z1:1:2 z2:1:2 z3:1:2] }";
     let own_image =
-        |id| service(&format!("k{id}"), &settings(id)) + &format!("  z{id}: {{ build: z }}\n");
+        |id| service(&format!("k{id}"), &settings(id)) + &format!("  z{id}: {server}\n");
     check(&[("compose.yml", &format!("services:\n{}", [1, 2, 3].map(own_image).concat()))], PASS);
     check(&[("server.properties", &(combined(&format!("voters={VOTERS}")) + SOUND))], PASS);
 }

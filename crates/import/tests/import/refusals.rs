@@ -117,11 +117,12 @@ fn a_command_has_the_real_files_and_no_password() {
     assert!(said.contains("repo/bus --dependency-update -f repo/bus/values-live.yaml |"), "{said}");
     let nodes = compose(&SAFE.replace('3', "${N:-3}"), "");
     let script = ("up.sh", "docker compose --env-file env/live up");
-    let said = missing(&[("compose.yml", &nodes), script, ("env/live", "N=2")]);
+    let said = missing(&[("compose.yml", &nodes), (".env", "N=3"), script, ("env/live", "N=2")]);
     assert!(said.contains("-f repo/compose.yml --env-file repo/env/live config |"), "{said}");
     // `docker compose config` would lack this value.
     assert!(
-        !missing(&[("compose.yml", &nodes), ("up.sh", "N=2 docker compose up")]).contains("config")
+        !missing(&[("compose.yml", &nodes), (".env", "N=3"), ("up.sh", "N=2 docker compose up")])
+            .contains("config")
     );
     let other = "resource \"other_kafka_topic\" \"a\" {\n  replication_factor = 1\n}\n";
     assert!(!missing(&[("main.tf", other)]).contains("helm"));
@@ -293,7 +294,7 @@ fn an_observer_of_zookeeper_is_no_voter() {
         )
     };
     let brokers = [1, 2, 3].map(|id| (format!("{id}/server.properties"), broker(id)));
-    for (role, expected) in [(":participant", PASS), ("", PASS), (":observer", OPEN)] {
+    for (role, expected) in [(":participant", PASS), ("", PASS), (":observer", "NoMajority")] {
         let list =
             format!("server.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888{role}\n");
         let mut files = Vec::from_iter(brokers.iter().map(|(name, text)| (&**name, &**text)));

@@ -3,12 +3,20 @@
 use crate::accounting::{SAFE, compose, repository};
 use crate::surveys::{patched, report, within};
 
-/// With `held`, the patch is empty, a step has that word, and so has the pass after the edit.
+/// With `held`, the patch is empty and a step has that word. After the edit, the files pass only
+/// with a listing.
 #[track_caller]
 fn check(name: &str, text: &str, held: Option<&str>) {
     let with = |factor| repository(&[(name, &text.replace("<factor>", factor))]);
     let (patch, after) = (patched(&with("1")).0, report(&with("3"), None));
     assert_eq!(patch.files.is_empty(), held.is_some(), "{text}\n{:#?}", patch.steps);
+    assert_eq!(after.passed, held.is_none(), "{text}\n{after:#?}");
+    assert!(held.is_none_or(|word| after.cannot_tell[0].contains(word)), "{after:#?}");
+    let brokers = crate::setup_of(&with("3"));
+    let ids = Vec::from_iter(brokers.brokers().map(|node| node.id.value.to_string()));
+    let (leader, ids) = (&ids[0], ids.join(","));
+    let listing = format!("Topic: t Partition: 0 Leader: {leader} Replicas: {ids} Isr: {ids}");
+    let after = report(&[with("3"), vec![("repo/cluster.txt".into(), listing)]].concat(), None);
     assert!(after.passed, "{text}\n{after:#?}");
     let assumed = after.covers.iter().find(|it| it.contains("This assumes"));
     assert_eq!(assumed.is_some(), held.is_some(), "{text}");
@@ -65,7 +73,10 @@ fn an_edit_under_a_pinned_revision_is_a_step() {
 #[test]
 fn each_of_several_passes_says_what_it_assumes() {
     let text = terraform("1", "", "").replace("<factor>", "3");
-    let covers = report(&repository(&[("a/msk.tf", &text), ("b/msk.tf", &text)]), None).covers;
+    let listing = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3";
+    let files =
+        [("a/msk.tf", &*text), ("a/t.txt", listing), ("b/msk.tf", &text), ("b/t.txt", listing)];
+    let covers = report(&repository(&files), None).covers;
     let count = |words| covers.iter().filter(|it| it.contains(words)).count();
     assert_eq!([count("the text in the files is that revision"), count("Code can")], [2, 1]);
 }

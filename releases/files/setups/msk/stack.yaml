@@ -16,4 +16,4 @@ Resources:
       BrokerNodeGroupInfo:
         InstanceType: kafka.m5.large
         ClientSubnets: [subnet-a, subnet-b, subnet-c]
-      ConfigurationInfo: { Arn: !GetAtt Settings.Arn, Revision: 1 }
+      ConfigurationInfo: { Arn: !GetAtt Settings.Arn, Revision: !GetAtt Settings.LatestRevision.Revision }

@@ -11,7 +11,7 @@ const named = (file, path) => new File([file], path);
  * @returns {Promise<File[]>}
  */
 export async function filesIn(entries) {
-  const shown = entries.filter(({ name }) => name === ".env" || !name.startsWith(".")).sort((a, b) => (a.name < b.name ? -1 : 1));
+  const shown = entries.filter(({ name }) => name !== ".git").sort((a, b) => (a.name < b.name ? -1 : 1));
   const each = shown.map(async (entry) => {
     if (entry.isDirectory) return filesIn(await list(/** @type {FileSystemDirectoryEntry} */ (entry)));
     /** @type {File} */

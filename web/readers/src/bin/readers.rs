@@ -37,10 +37,9 @@ pub fn is_log(name: &str, start: &[u8]) -> bool {
     highwater_web_readers::is_log(name, start)
 }
 
-/// Of the files in a folder, only some are read.
 #[wasm_bindgen(js_name = isWanted)]
 pub fn is_wanted(path: &str) -> bool {
-    path.rsplit_once('/').is_none_or(|(_, name)| highwater_incident::is_wanted(name))
+    highwater_web_readers::is_wanted(path)
 }
 
 /// Takes logs piece by piece: all of them, or some lines around one.

@@ -9,6 +9,7 @@ use crate::setup::{File, Place};
 use crate::syntax::placeholders::{self, Dialect};
 use crate::syntax::yaml::Yaml;
 use crate::syntax::{Entry, find};
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The longest chain of `extends` that is followed.
@@ -240,16 +241,24 @@ impl<'a> Project<'a> {
     }
 
     /// A value that is one variable stands where that is set.
-    fn filled(&self, entry: &Entry) -> Entry {
+    pub fn filled(&self, entry: &Entry) -> Entry {
         let included = self.included.get(&entry.place.file);
         let get = |name: &str| self.values.get(name).or_else(|| find(included?, name));
-        let lookup = |name: &str| get(name).map(|entry| &*entry.value);
+        let unset = OnceCell::new();
+        let lookup = |name: &str| {
+            let given = get(name).filter(|it| !it.value.is_empty());
+            if let Some(name) = given.map_or(Some(name), |it| it.default_of.as_deref()) {
+                unset.get_or_init(|| name.to_owned());
+            }
+            get(name).map(|entry| &*entry.value)
+        };
         let value = placeholders::fill(&entry.value, Dialect::Compose, &lookup);
         let source = placeholders::only_name(&entry.value).and_then(get);
-        match source.filter(|it| it.value == value && value.parse::<u32>().is_ok()) {
+        let filled = match source.filter(|it| it.value == value && value.parse::<u32>().is_ok()) {
             Some(source) => entry.following(&source.key, source),
             None => entry.with_value(&value),
-        }
+        };
+        Entry { default_of: unset.get().filter(|_| !filled.is_unresolved()).cloned(), ..filled }
     }
 }
 

@@ -27,6 +27,8 @@ pub struct Scope<'a> {
     call: Option<Value<'a>>,
     /// The element of `for_each`.
     each: Option<Value<'a>>,
+    /// The root module's variable whose default this is. A deployment can set it instead.
+    pub default_of: Option<&'a str>,
 }
 
 /// A block or an expression, with its name and the scope of its references.
@@ -98,7 +100,8 @@ impl<'a> Modules<'a> {
         let called: BTreeSet<String> = calls.filter_map(|(_, call)| all.source(call)).collect();
         let folders: BTreeSet<String> = all.documents.iter().map(|it| it.0.clone()).collect();
         for folder in folders.difference(&called).cloned() {
-            all.enter(Scope { path: String::new(), folder, call: None, each: None }, 0);
+            let path = String::new();
+            all.enter(Scope { path, folder, call: None, each: None, default_of: None }, 0);
         }
         all
     }
@@ -113,7 +116,8 @@ impl<'a> Modules<'a> {
                 return;
             }
             let path = call.label() + ".";
-            self.enter(Scope { path, folder, call: Some(call), each: None }, depth + 1);
+            let inner = Scope { path, folder, call: Some(call), each: None, default_of: None };
+            self.enter(inner, depth + 1);
         }
     }
 
@@ -144,6 +148,17 @@ impl<'a> Modules<'a> {
     /// The blocks whose keys have this start, as often as Terraform creates them.
     pub fn blocks(&self, start: &str) -> Vec<Value<'a>> {
         self.scopes.iter().flat_map(|scope| self.instances(scope, start)).collect()
+    }
+
+    /// The `for_each` of each such block, with the block.
+    pub fn repeated(&self, start: &str) -> Vec<(&'a Yaml, Value<'a>)> {
+        let of_scope = |scope: &Rc<Scope<'a>>| {
+            let each = |(key, node)| {
+                Some((node, self.at(&Value { key, node, scope: scope.clone() }, "for_each")?))
+            };
+            Vec::from_iter(self.declared(scope, start).filter_map(each))
+        };
+        self.scopes.iter().flat_map(of_scope).collect()
     }
 
     fn instances(&self, scope: &Rc<Scope<'a>>, start: &str) -> Vec<Value<'a>> {
@@ -181,8 +196,10 @@ impl<'a> Modules<'a> {
             None => self.documents.iter().filter_map(of_file).max_by_key(|it| it.0).map(|it| it.1),
         };
         given.or_else(|| {
-            let (_, declared) = self.declared(scope, "variable.").find(|it| it.0 == name)?;
-            Some(here("default", declared.get("default")?))
+            let (name, declared) = self.declared(scope, "variable.").find(|it| it.0 == name)?;
+            let default_of = scope.call.is_none().then_some(name);
+            let scope = Rc::new(Scope { default_of, ..Scope::clone(scope) });
+            Some(Value { key: "default", node: declared.get("default")?, scope })
         })
     }
 
@@ -239,6 +256,7 @@ impl<'a> Modules<'a> {
             }
             if let Some(list) = argument(text, "length") {
                 let list = self.named(list, &scope);
+                found.default_of = list.as_ref().and_then(|it| it.scope.default_of).map(Into::into);
                 let count = list.map(|it| it.node.items().len()).filter(|count| *count > 0);
                 // A patch can't write into an expression, and never changes the brokers.
                 let count = count.filter(|_| entry.key == "number_of_broker_nodes");
@@ -247,6 +265,7 @@ impl<'a> Modules<'a> {
             let Some(next) = self.lookup(text, &scope, steps) else { break };
             (found, scope) = (found.following(text, &next.node.entry(next.key)), next.scope);
         }
+        found.default_of = scope.default_of.map(Into::into);
         if found.is_unresolved() { entry } else { found }
     }
 
