@@ -30,6 +30,7 @@ const lose = (program, acks) => async (bench) => {
   assert.deepEqual(missing.map(String).sort(), lost.map(String).sort());
   assert.equal(report.lost, lost.length);
   assert.equal(lost.length > 0, acks === "1", `${lost.length} records are lost`);
+  assert.equal(report.result, acks === "1" ? "failed" : "passed");
   assert.equal(altered, 0, `${altered} records are altered`);
   assert.ok(acknowledged > 1000, `only ${acknowledged} records are acknowledged`);
   return `${acknowledged} acknowledged, ${lost.length} lost`;

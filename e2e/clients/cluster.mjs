@@ -57,12 +57,22 @@ export class Bench {
   }
 
   #command = (script) => [TOOL, "cluster", ...(script ? [here(script)] : []), "--report", join(this.folder, "report.json")];
-  #report = () => JSON.parse(readFileSync(join(this.folder, "report.json"), "utf8"));
+
+  /** Gives the report of a whole run. Many cases lose records on purpose, or write none, so each judges the report itself. */
+  async #report(child) {
+    const status = await child.ended;
+    const report = JSON.parse(readFileSync(join(this.folder, "report.json"), "utf8"));
+    assert.equal(status, ["passed", "failed", "cant_tell"].indexOf(report.result), "the cluster's exit status");
+    assert.ok(report.connected && report.expects.every(({ held }) => held), child.err);
+    assert.doesNotMatch(child.err, /The program failed|The cluster stopped|never existed/);
+    return report;
+  }
 
   /** Runs `highwater cluster [SCRIPT] -- COMMAND`. */
   async under(script, command, options) {
-    const out = await this.run([...this.#command(script), "--", ...command], options);
-    return { out, report: this.#report() };
+    const child = this.start([...this.#command(script), "--", ...command], options);
+    const report = await this.#report(child);
+    return { out: child.out, report };
   }
 
   /** Starts `highwater cluster [SCRIPT]` for the processes that follow. `end` gives its report. */
@@ -88,10 +98,9 @@ export class Bench {
         const response = await fetch(`${url}script`, { method: "POST", body: line });
         assert.ok(response.ok, `${line}: ${await response.text()}`);
       },
-      end: async () => {
+      end: () => {
         process.kill(child.pid, "SIGTERM");
-        assert.equal(await child.ended, 0, "the cluster's exit status");
-        return this.#report();
+        return this.#report(child);
       },
     };
   }

@@ -6,8 +6,9 @@ import { TOOL } from "./cluster.mjs";
 import { here, python } from "./install.mjs";
 
 const RELAY = ["--input", `orders=${here("services/order.json")}`];
-const SINK = [...RELAY, "--results", 'cat "$HIGHWATER_DIR/db"'];
-const DATABASE = [...SINK, "--break", 'touch "$HIGHWATER_DIR/down"', "--mend", 'rm "$HIGHWATER_DIR/down"'];
+const RESULTS = [...RELAY, "--results", 'cat "$HIGHWATER_DIR/db"'];
+const SINK = [...RESULTS, "--skip", "dependency-down"];
+const DATABASE = [...RESULTS, "--break", 'touch "$HIGHWATER_DIR/down"', "--mend", 'rm "$HIGHWATER_DIR/down"'];
 const HTTP = ["--send", 'curl -fsS -X POST "http://127.0.0.1:$(cat "$HIGHWATER_DIR/port")/{id}"'];
 /** With 2.16.2, a correct transactional program can hang (librdkafka #5511). */
 const STEADY = "confluent-kafka==2.8.2";
@@ -81,22 +82,22 @@ function pair(file, choice) {
   };
 }
 
-/** The manual's example loses orders, and passes with the line that the manual adds. */
+/** The manual's example loses orders, and passes with the lines of the manual. */
 function manual() {
   const [program, example] = [python(), readFileSync(here("examples/billing.py"), "utf8")];
   return async (bench) => {
     const fixed = join(bench.folder, "billing.py");
-    writeFileSync(fixed, example.replace(/^( *)consumer\.commit/m, "$1producer.flush()\n$&"));
+    writeFileSync(fixed, example.replace(/^( *)(producer\.produce.*)\)$/m, "$1$2, on_delivery=lambda error, _: error and os._exit(1))\n$1producer.flush()"));
     const flags = [...RELAY, "--jobs", "10"];
     const [bug] = await Promise.all([test(bench, 1, flags, [...program, here("examples/billing.py")]), test(bench, 0, flags, [...program, fixed])]);
-    assert.ok(bug.findings.some((it) => it.scenario === "kill-unsent" && it.kind === "lost"));
+    for (const name of ["kill-unsent", "writes-fail"]) assert.ok(bug.findings.some((it) => it.scenario === name && it.kind === "lost"), name);
   };
 }
 
-function alone(file, status, words) {
+function alone(file, status, words, ...flags) {
   const program = command(file);
   return async (bench) => {
-    const report = await test(bench, status, [...RELAY, "--jobs", "10"], program);
+    const report = await test(bench, status, [...RELAY, "--jobs", "10", ...flags], program);
     assert.match(report.verdict.join("\n"), words);
   };
 }
@@ -124,7 +125,7 @@ function sendsToKafka() {
 export const services = {
   "kafkajs-service": () => pair("acks_one.mjs", ["--only", "leader-cut"]),
   ...Object.fromEntries(Object.keys(SERVICES).map((file) => [`services-${file.split(".")[0]}`, () => pair(file, ["--jobs", "10"])])),
-  "services-filters": () => alone("filters.py", 0, /gave no result even without a fault/),
+  "services-filters": () => alone("filters.py", 0, /gave no result even without a fault/, "--filters"),
   "services-totals": () => alone("totals.py", 2, /^Can't tell\. Nothing that the program wrote has an id/),
   "services-needs_topic": needsTopic,
   "services-send": sendsToKafka,

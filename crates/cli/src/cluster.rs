@@ -36,11 +36,11 @@ HIGHWATER_URL is the address of a page that shows the running cluster; --open op
 fault at your own moment, POST a line such as `crash broker 1 for 5s` to the path `script` below
 that address. The path `report` has the result so far.
 
-The result is passed, failed or can't tell. Lost records fail unless an `expect` allows them, and a
-fault that never happened is can't tell. Use --strict in CI, so that the exit status follows it.
+Lost records fail the run. To expect a loss on purpose, write a line such as
+`expect records lost > 0` into the script.
 
-Exit status without --strict: 0 success; 1 the program or an expectation failed, or nothing
-connected; 2 the cluster could not run or reached a limit, or a journal can't be replayed.";
+Exit status: 0 passed; 1 failed; 2 can't tell, as when nothing connected, a fault never happened,
+or a limit or a signal stopped the run.";
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]
@@ -59,10 +59,11 @@ pub struct Arguments {
     /// Show the running cluster in a browser, where a click crashes a broker
     #[arg(long, conflicts_with = "replay")]
     open: bool,
-    /// Let the exit status and the report follow the result: 0 passed, 1 failed, 2 can't tell
+    /// Has no effect: the exit status always follows the result
     #[arg(long)]
     strict: bool,
-    /// End the run after this time, such as 90s; the program gets SIGTERM, which is no failure
+    /// End the run after this time, such as 90s; it then passes only if an `expect` says how much
+    /// work is enough
     #[arg(long, value_name = "DURATION", value_parser = crate::arguments::time)]
     #[arg(conflicts_with = "replay")]
     time_limit: Option<Time>,
@@ -102,7 +103,7 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     let lang = chosen.unwrap_or_default();
     let results = Results::prepare(options)?;
     if let Some(file) = &options.replay {
-        return replay::run(file, &results, options.strict, lang);
+        return replay::run(file, &results, lang);
     }
     let mut input = input::read(&options.files, options.setup.as_deref(), lang)?;
     progress::end();
@@ -115,19 +116,14 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     let files =
         script.samples().map(|file| Ok((file.to_owned(), samples::read(file, Some(&name))?)));
     let samples = Samples { files: files.collect::<Result<_, Failure>>()?, ..Samples::default() };
-    let how = Options {
-        printer,
-        page_lang: chosen,
-        caveats,
-        is_strict: options.strict,
-        time_limit,
-        samples,
-        hooks,
-    };
+    let ends_by_signal =
+        options.command.is_empty() && time_limit.is_none() && !options.until_stdin_closes;
+    let how =
+        Options { printer, page_lang: chosen, caveats, ends_by_signal, time_limit, samples, hooks };
     let mut runner = Runner::new(script, brokers, how)?;
     start(&mut runner, options, lang, out)?;
     let ended = runner.run()?;
-    results.write(&ended.outcome, (&name, lang), |out| ended.write_journal(out))
+    results.write(&ended.report, &name, |out| ended.write_journal(out))
 }
 
 /// Starts the program, or prints the addresses for one that the user starts.

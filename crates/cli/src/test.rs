@@ -66,7 +66,13 @@ pub struct Arguments {
     /// Declare that the service stops at a malformed record on purpose
     #[arg(long)]
     stops_at_malformed: bool,
-    /// Declare a dead-letter topic whose name doesn't say so
+    /// Declare that the service drops some of its input on purpose
+    #[arg(long)]
+    filters: bool,
+    /// Declare that the service holds up to so many connections on purpose, as in a pool
+    #[arg(long, value_name = "N")]
+    connections: Option<usize>,
+    /// Declare a dead-letter topic whose name doesn't say so, or whose records differ from the input
     #[arg(long, value_name = "TOPIC", value_delimiter = ',')]
     dead_letters: Vec<String>,
     /// Count repeats as findings too
@@ -203,6 +209,8 @@ fn read(options: &Arguments, lang: Lang) -> Result<Test, Failure> {
         before: options.before.clone(),
         once: options.once,
         stops_at_malformed: options.stops_at_malformed,
+        filters: options.filters,
+        connections: options.connections.unwrap_or(0),
         dead_letters: options.dead_letters.clone(),
         only: options.only.clone(),
         skip: options.skip.clone(),

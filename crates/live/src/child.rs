@@ -14,7 +14,7 @@ mod unix;
 mod windows;
 
 use crate::Error;
-use crate::circumstances::Exit;
+use crate::circumstances::{Exit, Stop};
 use crate::driver::{Event, Events};
 use crate::hooks::Killer;
 use highwater_sim::schedule::ProgramAction;
@@ -152,7 +152,7 @@ impl Child {
             let stop = pin!(async {
                 tokio::select! {
                     () = stopper.0.notified() => {}
-                    () = until(deadline) => {}
+                    () = until(deadline) => drop(events.send(Event::Stopping(Stop::TimeLimit))),
                     () = running.closed() => {}
                 }
             });
@@ -206,7 +206,10 @@ impl<F: Future<Output = ()>> Watch<'_, F> {
         loop {
             tokio::select! {
                 () = &mut self.stop => return false,
-                _ = self.signals.next() => return false,
+                _ = self.signals.next() => {
+                    self.note_signal();
+                    return false;
+                }
                 Some(order) = self.orders.recv() => if order == ProgramAction::Start {
                     return true;
                 },
@@ -238,16 +241,8 @@ impl<F: Future<Output = ()>> Watch<'_, F> {
                 },
                 () = until(deadline) => Signal::Kill,
             };
-            if self.wants_stacks.load(Ordering::Relaxed)
-                && group.ask_for_stacks(signal == Signal::Kill)
-            {
-                sleep(DUMP).await;
-            }
-            if signal == Signal::Kill {
-                was_killed = true;
-                self.kill_service().await;
-            }
-            group.send(signal);
+            was_killed |= signal == Signal::Kill;
+            self.send(signal, &mut group).await;
             match signal {
                 // An interactive program may go on after Ctrl+C.
                 Signal::Interrupt => drop(self.events.send(Event::Interrupted)),
@@ -267,6 +262,9 @@ impl<F: Future<Output = ()>> Watch<'_, F> {
             if let Some(killer) = self.killer.as_ref().filter(|_| !was_killed) {
                 killer.finish(deadline).await;
             }
+            if was_signalled || is_cut {
+                self.note_signal();
+            }
             let sequel = taken_down.filter(|_| !is_asked && !is_cut);
             let _ =
                 self.events.send(if sequel.is_some() { Event::Down } else { Event::Ended(exit) });
@@ -283,12 +281,21 @@ impl<F: Future<Output = ()>> Watch<'_, F> {
         Ok(if self.is_tested { Sequel::Wait } else { Sequel::EndOfRun })
     }
 
-    async fn kill_service(&self) {
-        if let Some(killer) = &self.killer
+    fn note_signal(&self) {
+        let _ = self.events.send(Event::Stopping(Stop::Signal));
+    }
+
+    async fn send(&self, signal: Signal, group: &mut Group) {
+        let is_kill = signal == Signal::Kill;
+        if self.wants_stacks.load(Ordering::Relaxed) && group.ask_for_stacks(is_kill) {
+            sleep(DUMP).await;
+        }
+        if let Some(killer) = self.killer.as_ref().filter(|_| is_kill)
             && let Err(error) = killer.kill().await
         {
             let _ = self.events.send(Event::KillFailed(error));
         }
+        group.send(signal);
     }
 }
 

@@ -3,6 +3,7 @@
 use highwater_protocol::Micros;
 use highwater_report::program::ProgramResult;
 use highwater_wire::Limit;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// Notices that are printed. A program can cause any number of different ones.
@@ -22,19 +23,26 @@ pub enum Exit {
     Terminated,
 }
 
+/// What ended a run before its program did. Journals store these names.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Stop {
+    TimeLimit,
+    Signal,
+}
+
 /// How the run ended that is being replayed.
 #[derive(Clone)]
 pub struct Original {
     /// The version of Highwater.
     pub writer: String,
-    pub status: u8,
     pub result: ProgramResult,
 }
 
 #[derive(Clone, Default)]
 pub struct Circumstances {
-    pub is_strict: bool,
     pub exit: Exit,
+    pub stop: Option<Stop>,
     /// Whether a produce request came. One for an unknown topic never reaches the simulation.
     pub has_produced: bool,
     pub limit: Option<Limit>,
@@ -45,9 +53,6 @@ pub struct Circumstances {
     pub behind: Micros,
     /// The same, while an action of the script was due.
     pub jump: Micros,
-    /// The topics that the script's file names, and leaves to the program. A replay needs none,
-    /// since it keeps the original's status.
-    pub awaited_topics: Vec<String>,
     /// Lines whose action on the program wasn't possible, or that held nothing.
     pub idle_lines: BTreeSet<u32>,
     /// Lines that still wait for their request or response.

@@ -4,7 +4,7 @@ mod program;
 
 pub use program::{Life, Program};
 
-use crate::circumstances::{Circumstances, Exit};
+use crate::circumstances::{Circumstances, Exit, Stop};
 use crate::gate::{Gate, Parcel};
 use crate::hooks::Dependency;
 use crate::memory::Gauge;
@@ -13,7 +13,7 @@ use crate::presence::Presence;
 use crate::script::Script;
 use crate::sockets::{Peer, PeerId, Port};
 use crate::spool::{Packed, Spool};
-use crate::{Error, Options, Outcome, Printer, notices, result, verdict};
+use crate::{Error, Options, Printer, notices, result, verdict};
 use bytes::Bytes;
 use highwater_protocol::{Micros, Time};
 use highwater_report::program::ProgramReport;
@@ -62,6 +62,8 @@ pub enum Event {
     Follow(usize, oneshot::Sender<Stretch>),
     /// Ctrl+C was passed on to the program.
     Interrupted,
+    /// The run is going to end, although its program hasn't.
+    Stopping(Stop),
     /// A connection can't be accepted.
     OutOfFiles,
     /// The program has ended because the script says so.
@@ -148,17 +150,17 @@ pub struct Driver {
     /// Responses to lines, each with its deadline. They wait while those lines change a topic.
     unconfirmed: Vec<(oneshot::Sender<Result<(), Refusal>>, Time)>,
     circumstances: Circumstances,
+    ends_by_signal: bool,
     printer: Arc<dyn Printer>,
 }
 
 impl Driver {
     pub fn new(script: Script, ports: Vec<Port>, options: Options) -> Driver {
-        let Options { printer, caveats, is_strict, samples, .. } = options;
+        let Options { printer, caveats, ends_by_signal, samples, .. } = options;
         caveats.iter().for_each(|caveat| printer.tell(caveat));
-        let (run, awaited_topics) = (script.run(), script.awaited_topics());
         let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
-        let mut cluster = Cluster::new(run.without_snapshots(), numbers, now);
+        let mut cluster = Cluster::new(script.run().without_snapshots(), numbers, now);
         cluster.set_samples(samples);
         Driver {
             cluster,
@@ -182,12 +184,8 @@ impl Driver {
             ends: None,
             watched: None,
             unconfirmed: Vec::new(),
-            circumstances: Circumstances {
-                caveats,
-                is_strict,
-                awaited_topics,
-                ..Circumstances::default()
-            },
+            circumstances: Circumstances { caveats, ..Circumstances::default() },
+            ends_by_signal,
             printer,
         }
     }
@@ -229,7 +227,7 @@ impl Driver {
         &self.circumstances
     }
 
-    pub fn outcome(&self) -> Outcome {
+    pub fn report(&self) -> ProgramReport {
         result::judge(&self.script, (self.run(), &self.run().ledger()), &self.circumstances)
     }
 
@@ -314,6 +312,7 @@ impl Driver {
     }
 
     fn advance(&mut self, time: Time) {
+        self.script.renew(time, self.cluster.run_mut());
         self.cluster.advance(time);
         self.spool.extend(&self.cluster.run_mut().forget_before(time));
     }
@@ -321,12 +320,13 @@ impl Driver {
     fn catch_up(&mut self) {
         let Some(start) = self.started else { return };
         let clock = || Time(start.elapsed().as_micros() as u64);
-        let (due, actions) = (self.run().next_time(), self.run().future().len());
-        self.advance(clock().max(self.run().now()));
+        let (due, action) = (self.run().next_time(), self.run().future().first().map(|it| it.at));
+        // One renewal at a time, so that the limits are checked between them.
+        self.advance(clock().min(self.script.plan.renewal).max(self.run().now()));
         self.hand_out();
         let behind = Micros(clock().0.saturating_sub(due.0));
         self.circumstances.behind = behind.max(self.circumstances.behind);
-        if self.run().future().len() < actions {
+        if action.is_some_and(|time| time <= self.run().now()) {
             self.circumstances.jump = behind.max(self.circumstances.jump);
         }
         self.circumstances.limit = self.cluster.limit().or_else(|| self.gauge.reached());
@@ -386,12 +386,16 @@ impl Driver {
                     result => drop(answer.send(result)),
                 }
             }
-            Event::Report(answer) => drop(answer.send(self.outcome().report)),
+            Event::Report(answer) => drop(answer.send(self.report())),
             Event::Follow(known, answer) => {
                 self.watched = Some(Instant::now());
                 drop(answer.send(self.stretch(known)));
             }
             Event::Interrupted => self.printer.tell(self.texts().waits_for_program),
+            Event::Stopping(Stop::Signal) if self.ends_by_signal => {}
+            Event::Stopping(stop) => {
+                self.circumstances.stop = self.circumstances.stop.max(Some(stop))
+            }
             Event::OutOfFiles => {
                 self.shortage = Some(Shortage::Files);
                 self.tell(self.texts().out_of_files, self.texts().out_of_files);

@@ -4,13 +4,11 @@
 //! may only gain optional fields. The entries are the simulator's own types and may change, so
 //! they are read separately.
 
-use crate::circumstances::{Circumstances, Exit, Original};
+use crate::circumstances::{Circumstances, Exit, Original, Stop};
 use crate::driver::Driver;
-use crate::result::{Outcome, judge};
-use crate::script::{Script, Source};
 use crate::spool::Spool;
 use highwater_protocol::{Micros, Time};
-use highwater_report::program::ProgramResult;
+use highwater_report::program::{ProgramReport, ProgramResult};
 use highwater_report::trace_hash;
 use highwater_scenario::secrets;
 use highwater_sim::Run;
@@ -50,8 +48,7 @@ pub struct SavedResult {
     behind_us: u64,
     jump_us: Option<u64>,
     result: Option<ProgramResult>,
-    #[serde(default)]
-    strict: bool,
+    stopped_by: Option<Stop>,
     #[serde(default)]
     produced: bool,
     #[serde(default)]
@@ -86,27 +83,20 @@ fn heading(version: &str, checksum: u32) -> String {
     format!("{START}{version} {checksum:08x}")
 }
 
-/// Writes the file of a run that has ended with this outcome.
-pub(crate) fn write(ended: &Driver, outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the file of a run that has ended with this report.
+pub(crate) fn write(ended: &Driver, report: &ProgramReport, out: &mut dyn Write) -> io::Result<()> {
     let (run, around, source) = (ended.run(), ended.circumstances(), &ended.script().source);
     let script = secrets::mask(&source.text).into_owned();
-    // A verdict quotes lines of the script.
-    let verdict = match script == source.text {
-        true => outcome.report.verdict.clone(),
-        false => Script::again(Source::new(&source.name, script.clone(), source.lang))
-            .map(|masked| judge(&masked, (run, &run.ledger()), around).report.verdict)
-            .unwrap_or_default(),
-    };
     let result = SavedResult {
-        status: outcome.status,
-        verdict,
+        status: report.result.status(),
+        verdict: report.verdict.clone(),
         limit: around.limit.map(|limit| (kind(limit).0.to_owned(), kind(limit).1)),
         cut_short: ended.cut_short(),
         notices: around.notices.clone(),
         behind_us: around.behind.0,
         jump_us: Some(around.jump.0),
-        result: Some(outcome.report.result),
-        strict: around.is_strict,
+        result: Some(report.result),
+        stopped_by: around.stop,
         produced: around.has_produced,
         caveats: around.caveats.clone(),
         idle_lines: around.idle_lines.clone(),
@@ -184,7 +174,7 @@ impl Journal {
         around.notices.clone_from(&result.notices);
         around.behind = Micros(result.behind_us);
         around.jump = Micros(result.jump_us.unwrap_or(result.behind_us));
-        around.is_strict = result.strict;
+        around.stop = result.stopped_by;
         around.has_produced = result.produced;
         around.caveats.clone_from(&result.caveats);
         around.idle_lines.clone_from(&result.idle_lines);
@@ -192,14 +182,13 @@ impl Journal {
         if let Some(is_clean) = result.stopped_cleanly {
             around.exit = if is_clean { Exit::Stopped } else { Exit::Terminated };
         }
-        let status = result.status;
-        let result = match (result.result, status) {
+        let result = match (result.result, result.status) {
             (Some(own @ (ProgramResult::Failed | ProgramResult::CantTell)), _) => own,
             (_, 0) => ProgramResult::Passed,
             (_, 1) => ProgramResult::Failed,
             _ => ProgramResult::CantTell,
         };
-        around.original = Some(Original { writer: self.writer.clone(), status, result });
+        around.original = Some(Original { writer: self.writer.clone(), result });
         around
     }
 }

@@ -50,7 +50,6 @@ mod viewer;
 pub use child::{Stopper, command};
 pub use highwater_wire::{Ids, Key, Sample, Samples};
 pub use hooks::Hooks;
-pub use result::Outcome;
 pub use runner::{Ended, Runner};
 pub use script::{Script, Source};
 pub use sockets::{Broker, listen, listen_at};
@@ -68,8 +67,8 @@ pub struct Options {
     pub page_lang: Option<Lang>,
     /// Sentences on where the cluster differs from the user's file. The verdict repeats them.
     pub caveats: Vec<String>,
-    /// Whether the exit status follows the result.
-    pub is_strict: bool,
+    /// Whether nothing else would end the run, so that a signal doesn't cut it short.
+    pub ends_by_signal: bool,
     /// Counted by the clock, from [`Runner::new`] on.
     pub time_limit: Option<Duration>,
     pub samples: Samples,

@@ -36,6 +36,9 @@ pub struct Presence {
     was_killed: bool,
     /// Whether a survivor would have shown at any of the kills.
     was_watched: bool,
+    is_paused: bool,
+    /// Whether a survivor would have shown at any of the pauses; `None` without a pause.
+    was_pause_watched: Option<bool>,
     /// As [`Others::requests`], for all connections since this was last set.
     pub heard: Option<Vec<RequestKind>>,
 }
@@ -83,6 +86,7 @@ impl Presence {
 
     /// Keeps the program's connections open. The other ones are closed.
     pub fn killed(&mut self, peers: Vec<Peer>) {
+        self.end_pause(self.is_connected());
         let own = peers.into_iter().filter(|peer| self.own.contains(&peer.id));
         self.unanswered.extend(own.map(|peer| (peer.id, peer)));
         self.was_killed = true;
@@ -91,8 +95,25 @@ impl Presence {
 
     /// The program runs again. `is_heard` if a broker takes connections.
     pub fn revived(&mut self, is_heard: bool) {
-        let was_long = self.silent_from.take().is_some_and(|from| from.elapsed() >= RECONNECT);
-        self.was_watched |= self.was_killed && was_long && is_heard;
+        self.end_pause(is_heard);
+        self.was_watched |= self.was_killed && self.was_long_silent() && is_heard;
+        self.silent_from = None;
+    }
+
+    pub fn paused(&mut self) {
+        self.is_paused = true;
+        self.was_pause_watched.get_or_insert(false);
+        self.expect_silence();
+    }
+
+    fn end_pause(&mut self, is_heard: bool) {
+        if std::mem::take(&mut self.is_paused) && self.was_long_silent() && is_heard {
+            self.was_pause_watched = Some(true);
+        }
+    }
+
+    fn was_long_silent(&self) -> bool {
+        self.silent_from.is_some_and(|from| from.elapsed() >= RECONNECT)
     }
 
     /// The program's processes have ended.
@@ -118,6 +139,11 @@ impl Presence {
     /// Whether the program was killed only when the brokers couldn't have noticed a survivor.
     pub fn is_unconfirmed(&self) -> bool {
         self.was_killed && !self.was_watched
+    }
+
+    /// The same for its pauses.
+    pub fn is_pause_unconfirmed(&self) -> bool {
+        self.was_pause_watched == Some(false)
     }
 
     pub fn has_survivor(&self) -> bool {

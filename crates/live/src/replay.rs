@@ -2,9 +2,10 @@
 //! can only be listed.
 
 use crate::journal::{self, Journal, VERSION};
-use crate::{Outcome, Script, result};
+use crate::{Script, result};
 use highwater_explain::message::figures::instant;
 use highwater_protocol::Time;
+use highwater_report::program::ProgramReport;
 use highwater_report::trace_hash;
 use highwater_sim::Run;
 use highwater_sim::journal::Outside;
@@ -24,15 +25,16 @@ pub enum Obstacle {
     Hash(String),
 }
 
-/// Runs a journal again, with its own script. The replay of a strict run is always strict.
+/// Runs a journal again, with its own script.
 ///
 /// # Panics
 /// The simulator trusts its entries, and another version's can name a partition or a group that
 /// this one lacks.
-pub fn replay(journal: &Journal, script: &Script, is_strict: bool) -> Result<Outcome, Obstacle> {
+pub fn replay(journal: &Journal, mut script: Script) -> Result<ProgramReport, Obstacle> {
     let (saved, x) = (&journal.saved, texts(script.source.lang).cluster);
     let entries = journal.entries().ok_or(Obstacle::Requests)?;
     let mut run = script.run().without_snapshots();
+    script.renew(Time(saved.end), &mut run);
     if let Some(events) = saved.result.as_ref().and_then(|result| result.cut_short) {
         run.limit(events, u64::MAX);
     }
@@ -43,10 +45,9 @@ pub fn replay(journal: &Journal, script: &Script, is_strict: bool) -> Result<Out
     let mut around = journal.circumstances();
     around.has_unnamed_limit |= saved.result.is_none() && has_stopped_at_limit(&run);
     run.stop();
-    around.is_strict |= is_strict;
-    let mut outcome = result::judge(script, (&run, &run.ledger()), &around);
-    outcome.report.verdict.push(x.replayed(&outcome.report.trace_hash));
-    Ok(outcome)
+    let mut report = result::judge(&script, (&run, &run.ledger()), &around);
+    report.verdict.push(x.replayed(&report.trace_hash));
+    Ok(report)
 }
 
 /// Version 0.4.0 didn't save that a limit stopped the run. Only such a run ended soon after its

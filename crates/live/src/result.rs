@@ -1,6 +1,6 @@
 //! The one result of a run: the worst of its findings. Verdict, report and status derive from it.
 
-use crate::circumstances::{Circumstances, Exit};
+use crate::circumstances::{Circumstances, Exit, Stop};
 use crate::script::Script;
 use crate::{notices, verdict};
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
@@ -19,44 +19,31 @@ use std::cmp::Reverse;
 /// A jump of the clock in which a program can miss a fault.
 const JUMP_MIN: Micros = Micros::from_millis(1_000);
 
-pub struct Outcome {
-    pub report: ProgramReport,
-    /// The tool's exit status.
-    pub status: u8,
-    /// Whether that follows the result.
-    pub is_strict: bool,
-    /// Whether the status isn't 0 even without `--strict`, whatever the expectations say.
-    pub is_broken: bool,
-}
-
-/// The outcome so far.
-pub fn judge(script: &Script, (run, ledger): (&Run, &Ledger), around: &Circumstances) -> Outcome {
+/// The report so far.
+pub fn judge(
+    script: &Script,
+    (run, ledger): (&Run, &Ledger),
+    around: &Circumstances,
+) -> ProgramReport {
     let (mut report, t) =
         (ProgramReport::new(&script.plan, run, ledger), texts(script.source.lang));
-    let mut judge =
-        Judge { script, run, around, report: &report, t, findings: Vec::new(), said: Vec::new() };
+    let (findings, said, stop) = Default::default();
+    let mut judge = Judge { script, run, around, report: &report, t, findings, said, stop };
     judge.harms(ledger);
     judge.ending();
     judge.traffic();
     judge.scripted_producers();
     judge.expectations();
     judge.faults();
-    judge.deleted_transactions(ledger);
+    judge.unknown_topics();
+    judge.unseen_losses(ledger);
     judge.possible_skips(ledger);
-
-    let is_void = around.is_at_limit() || judge.names_unknown_topic();
-    let is_broken = around.failure().is_some() || is_void || !report.connected;
-    let lenient = if is_void { 2 } else { u8::from(is_broken || !report.passed) };
-    let least = around.original.as_ref().map_or(0, |original| original.status);
-    judge.original(!around.is_strict && least > lenient);
-    let result = judge.result();
-    let status = if around.is_strict { result.status() } else { lenient.max(least) };
+    judge.original();
 
     let caveats = [around.caveats.clone(), verdict::not_simulated(script, run)].concat();
+    let result = judge.result();
     report.verdict = judge.verdict(&caveats);
-    report.caveats = caveats;
-    (report.result, report.passed) = (result, status == 0);
-    Outcome { report, status, is_strict: around.is_strict, is_broken: is_broken || least > lenient }
+    ProgramReport { result, passed: result == Passed, caveats, ..report }
 }
 
 struct Judge<'a> {
@@ -69,6 +56,8 @@ struct Judge<'a> {
     findings: Vec<(ProgramResult, String)>,
     /// Details that are part of a finding already.
     said: Vec<String>,
+    /// Says that the run was stopped, if that is no finding.
+    stop: Option<String>,
 }
 
 impl Judge<'_> {
@@ -85,10 +74,12 @@ impl Judge<'_> {
     }
 
     /// A topic that never came to exist is an error in the script, which shows only at the end.
-    fn names_unknown_topic(&self) -> bool {
-        let is_unknown =
-            |name: &String| self.run.schedule().topic_specs().all(|it| it.name != *name);
-        self.has_ended() && self.around.awaited_topics.iter().any(is_unknown)
+    fn unknown_topics(&mut self) {
+        let mut names = self.script.awaited_topics();
+        names.retain(|name| self.run.schedule().topic_specs().all(|it| it.name != *name));
+        if !names.is_empty() && self.has_ended() && self.report.connected {
+            self.add(CantTell, [self.t.cluster.unknown_topics(&names.join(self.t.verdict.list))]);
+        }
     }
 
     /// What decided the result comes first. A run that goes on has no final word.
@@ -107,7 +98,7 @@ impl Judge<'_> {
                 Failed => x.result_failed(first),
             };
         }
-        [&lines, caveats, &details].concat()
+        [&lines, self.stop.as_slice(), caveats, &details].concat()
     }
 
     fn expected(&self, measure: Measure, of: Subject) -> impl Iterator<Item = &Expectation> {
@@ -169,16 +160,27 @@ impl Judge<'_> {
         self.add(Failed, around.failure().map(|status| x.failed(status)));
         self.add(CantTell, around.limit.map(|limit| x.limit(&now, &notices::limit(limit, x))));
         self.add(CantTell, around.has_unnamed_limit.then(|| x.limit_unnamed(&now)));
-        // A service and a test suite that is cut short end alike. Only the script can say how much
-        // work is enough.
+        let stop = match (around.stop, &around.exit) {
+            (Some(Stop::Signal), _) => return self.add(CantTell, [x.signalled(&now)]),
+            (Some(Stop::TimeLimit), _) => x.time_limit(&now),
+            (None, Exit::Stopped | Exit::Terminated) => x.stopped(&now),
+            (None, _) => return,
+        };
+        let is_cut = around.stop.is_some() || around.exit == Exit::Terminated;
+        match is_cut && !self.has_goal() && self.report.connected {
+            true => self.add(CantTell, [x.and_why(&stop, x.no_goal)]),
+            false => self.stop = Some(stop),
+        }
+    }
+
+    /// A service and a test suite that is cut short end alike. Only the script can say how much
+    /// work is enough.
+    fn has_goal(&self) -> bool {
         let mut expectations = self.script.plan.expectations.iter();
-        let has_goal = expectations.any(|it| matches!(it.subject, Subject::ProgramGroup(_)))
+        expectations.any(|it| matches!(it.subject, Subject::ProgramGroup(_)))
             || self
                 .expected(Measure::Acknowledged, Subject::Program)
-                .any(|it| !matches!(it.comparison, Comparison::Less | Comparison::AtMost));
-        if around.exit == Exit::Terminated && !has_goal && self.report.connected {
-            self.add(CantTell, [x.terminated.to_owned()]);
-        }
+                .any(|it| !matches!(it.comparison, Comparison::Less | Comparison::AtMost))
     }
 
     /// What a program did that has no acknowledged record.
@@ -192,8 +194,15 @@ impl Judge<'_> {
             .expectations
             .iter()
             .any(|it| !it.measure.counts_records() && !it.measure.is_about_groups());
-        // A client that a fault keeps from every leader sends no record at all.
-        let if_idle = if has_fault && !checks_cluster { CantTell } else { Passed };
+        let plan = &self.script.plan;
+        let checks_any = !plan.expectations.is_empty() || !plan.schedule.producers.is_empty();
+        let idle = |sentence: &str| match has_fault {
+            _ if checks_cluster => (Passed, sentence.to_owned()),
+            // A client that a fault keeps from every leader sends no record at all.
+            true => (CantTell, sentence.to_owned()),
+            false if checks_any => (Passed, sentence.to_owned()),
+            false => (CantTell, x.and_why(sentence, x.nothing_checked)),
+        };
         let finding = if !report.connected {
             // A connection that was closed says more than that nothing connected.
             let notice = self.around.notices.first().map(String::as_str);
@@ -212,9 +221,9 @@ impl Judge<'_> {
             );
             (Passed, x.and_why(&x.fetched(&count(report.fetched)), commits))
         } else if !program.read.is_empty() {
-            (if_idle, x.none_fetched.to_owned())
+            idle(x.none_fetched)
         } else {
-            (if_idle, x.no_records.to_owned())
+            idle(x.no_records)
         };
         self.findings.push(finding);
     }
@@ -255,12 +264,12 @@ impl Judge<'_> {
         }
         let (now, has_ended) = (short_instant(self.run.now()), self.has_ended());
         let unreached = report.unreached_lines.iter().map(|&line| match has_ended {
-            true => (line, x.too_late(&line.to_string(), &now, script.line(line))),
-            false => (line, x.not_yet(&line.to_string(), script.line(line))),
+            true => (line, x.too_late(&line.to_string(), &now, &script.line(line))),
+            false => (line, x.not_yet(&line.to_string(), &script.line(line))),
         });
         let waiting = self.around.waiting_lines.iter().map(|&line| match has_ended {
-            true => (line, x.no_request(&line.to_string(), script.line(line))),
-            false => (line, x.not_yet(&line.to_string(), script.line(line))),
+            true => (line, x.no_request(&line.to_string(), &script.line(line))),
+            false => (line, x.not_yet(&line.to_string(), &script.line(line))),
         });
         let idle = verdict::without_effect(&report.actions, script, self.around);
         for (line, sentence) in unreached.chain(waiting).chain(idle) {
@@ -271,9 +280,11 @@ impl Judge<'_> {
         }
     }
 
-    /// A transaction is judged by its marker, which retention and DeleteRecords remove. The log of
-    /// a deleted topic is kept for that.
-    fn deleted_transactions(&mut self, ledger: &Ledger) {
+    /// Losses that a fault may have caused, and that the brokers can't show.
+    fn unseen_losses(&mut self, ledger: &Ledger) {
+        let (report, x) = (self.report, self.t.cluster);
+        // A transaction is judged by its marker, which retention and DeleteRecords remove. The log
+        // of a deleted topic is kept for that.
         let lacks_marker = |it: &&RecordRun| {
             let partition = it.partition.and_then(|id| self.run.history().partition(id));
             it.transaction.is_some()
@@ -281,8 +292,23 @@ impl Judge<'_> {
                 && partition.is_some_and(|own| own.deleted_at().is_none())
         };
         let records: u64 = ledger.program.runs.iter().filter(lacks_marker).map(|it| it.count).sum();
-        if records > 0 && !self.report.actions.is_empty() {
-            self.add(Passed, [self.t.cluster.expired_in_transactions(&count(records))]);
+        let has_fault = self.script.first_fault().is_some_and(|time| time <= self.run.now());
+        let lost = |records: u64| report.lost.saturating_add(records);
+        if records > 0 && has_fault {
+            self.doubt(Measure::Lost, lost(records), x.expired_in_transactions(&count(records)));
+        }
+        if report.records.iter().any(|run| run.acks == "0") && has_fault && !self.has_goal() {
+            self.said.push(x.acks_0.to_owned());
+            self.doubt(Measure::Lost, u64::MAX, x.acks_0.to_owned());
+        }
+    }
+
+    /// Leaves the result open, unless an `expect` allows so many records.
+    fn doubt(&mut self, measure: Measure, records: u64, sentence: String) {
+        let x = self.t.cluster;
+        match self.allows(measure, Subject::Program, records) {
+            true => self.add(Passed, [x.allowed(&sentence)]),
+            false => self.add(CantTell, [x.and_why(&sentence, &x.to_allow(measure.word()))]),
         }
     }
 
@@ -296,14 +322,17 @@ impl Judge<'_> {
         let first = program.read_under_one_id.first().and_then(|id| history.partition(*id));
         if let Some(partition) = first.filter(|_| program.fetched_after_commit == 0) {
             let topic = self.run.schedule().topic_name(partition.topic);
-            self.add(Passed, [self.t.cluster.shared_client_id(topic)]);
+            self.doubt(Measure::Skipped, u64::MAX, self.t.cluster.shared_client_id(topic));
+        }
+        if let Some(topic) = verdict::created_again(self.run) {
+            self.doubt(Measure::Skipped, u64::MAX, self.t.cluster.created_again(topic));
         }
     }
 
     /// A replay is no better than its original.
-    fn original(&mut self, had_worse_status: bool) {
+    fn original(&mut self) {
         if let Some(original) = &self.around.original
-            && (had_worse_status || original.result > self.result())
+            && original.result > self.result()
         {
             self.add(original.result, [self.t.cluster.failed_originally(&original.writer)]);
         }

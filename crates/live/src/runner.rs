@@ -12,7 +12,8 @@ use crate::output::Output;
 use crate::page::Page;
 use crate::presence::{Others, Presence};
 use crate::sockets::{self, Broker};
-use crate::{Error, Options, Outcome, Script, journal, local};
+use crate::{Error, Options, Script, journal, local};
+use highwater_report::program::ProgramReport;
 use std::io::{self, Write};
 use std::process::Command;
 use std::sync::mpsc;
@@ -127,17 +128,17 @@ impl Runner {
         if was_watched {
             runtime.block_on(server.close());
         }
-        ended.map(|driver| Ended { outcome: driver.outcome(), driver })
+        ended.map(|driver| Ended { report: driver.report(), driver })
     }
 }
 
 pub struct Ended {
-    pub outcome: Outcome,
+    pub report: ProgramReport,
     pub(crate) driver: Driver,
 }
 
 impl Ended {
     pub fn write_journal(&self, out: &mut dyn Write) -> io::Result<()> {
-        journal::write(&self.driver, &self.outcome, out)
+        journal::write(&self.driver, &self.report, out)
     }
 }

@@ -7,7 +7,9 @@ use highwater_protocol::Time;
 use highwater_scenario::ast::{self, Statement};
 use highwater_scenario::literal::Duration;
 use highwater_scenario::span::Spanned;
-use highwater_scenario::{Diagnostic, Plan, Severity, compile_live, parse};
+use highwater_scenario::{
+    Diagnostic, Plan, Severity, compile_live, compile_live_at, parse, secrets,
+};
 use highwater_sim::schedule::{ProgramAction, Values};
 use highwater_sim::{Action, Recording, Run};
 use highwater_words::{Lang, texts};
@@ -75,6 +77,15 @@ impl Script {
         Run::recording(self.plan.schedule.clone(), Recording::History)
     }
 
+    /// Gives the run the rounds of `every` that it needs to go on beyond `time`.
+    pub(crate) fn renew(&mut self, time: Time, run: &mut Run) {
+        if time >= self.plan.renewal {
+            let plan = compile_live_at(&self.source.text, time).plan;
+            self.plan = plan.expect("more rounds bring no errors");
+            assert!(run.add_actions(&self.plan.schedule), "more rounds leave the past alone");
+        }
+    }
+
     /// The topics that it names, and neither declares nor creates.
     pub(crate) fn awaited_topics(&self) -> Vec<String> {
         let schedule = &self.plan.schedule;
@@ -133,14 +144,20 @@ impl Script {
         self.plan.schedule.program().map_or("", |program| &program.name)
     }
 
-    /// A line's text, by its number.
-    pub(crate) fn line(&self, number: u32) -> &str {
-        self.source.text.lines().nth(number as usize - 1).unwrap_or_default().trim()
+    fn parse_line(&self, number: u32) -> ast::Script {
+        parse(self.source.text.lines().nth(number as usize - 1).unwrap_or_default()).0
+    }
+
+    /// A line as a verdict quotes it: without its comment, and with no secret.
+    pub(crate) fn line(&self, number: u32) -> String {
+        let parsed = self.parse_line(number);
+        let text = String::from_iter(parsed.statements().map(|(_, it)| it.to_string()));
+        secrets::mask(&text).into_owned()
     }
 
     /// What a line does, without its time.
     pub(crate) fn action(&self, number: u32) -> Option<String> {
-        let parsed = parse(self.line(number)).0;
+        let parsed = self.parse_line(number);
         let (_, Statement::At { action, length, .. }) = parsed.statements().next()? else {
             return None;
         };
@@ -168,7 +185,7 @@ impl Script {
     pub(crate) fn extend(&mut self, lines: &str, run: &mut Run) -> Result<(), WrongLines> {
         let (old, x) = (&self.source, texts(self.source.lang).cluster);
         let source = Source::new(&old.name, format!("{}{lines}", old.text), old.lang);
-        let mut compiled = compile_live(&source.text);
+        let mut compiled = compile_live_at(&source.text, run.now());
         let Some(plan) = compiled.plan else {
             compiled.diagnostics.retain(|diagnostic| diagnostic.severity() == Severity::Error);
             return Err(WrongLines::Errors(compiled.diagnostics, source));

@@ -55,7 +55,11 @@ pub struct Test {
     pub once: bool,
     /// Whether a stop at a malformed record is on purpose.
     pub stops_at_malformed: bool,
-    /// Dead-letter topics whose names don't show that.
+    /// Whether the program drops some ids on purpose.
+    pub filters: bool,
+    /// How many connections the program may hold without a doubt.
+    pub connections: usize,
+    /// Topics in which an id alone accounts for its record.
     pub dead_letters: Vec<String>,
     /// All that apply, if empty.
     pub only: Vec<String>,

@@ -1,6 +1,6 @@
 //! Sentences of the verdict. They say only what the brokers saw.
 
-use crate::circumstances::{Circumstances, Exit};
+use crate::circumstances::Circumstances;
 use crate::script::Script;
 use highwater_explain::message::figures::{count, rough_duration, short_instant};
 use highwater_explain::message::{Names, headline};
@@ -33,10 +33,7 @@ pub fn details(
         (report.held_back, ClusterTexts::held_back),
         (unanswered, ClusterTexts::unacknowledged),
     ];
-    let was_stopped = matches!(around.exit, Exit::Stopped | Exit::Terminated);
-    lines.extend(was_stopped.then(|| x.stopped(&short_instant(run.now()))));
     lines.extend(counted(counts, x).into_iter().chain(writes(report, x)).chain(reads(report, x)));
-    lines.extend(created_again(run).map(|topic| x.created_again(topic)));
     lines.extend(may_return(report, run).then(|| x.stays_deleted.to_owned()));
     lines.extend(own_topics(run, t).into_iter().chain(around.notices.iter().cloned()));
     lines.extend(
@@ -52,7 +49,7 @@ pub fn not_simulated(script: &Script, run: &Run) -> Vec<String> {
 }
 
 /// A topic that the program read both before its deletion and after it was created again.
-fn created_again(run: &Run) -> Option<&str> {
+pub fn created_again(run: &Run) -> Option<&str> {
     let (history, mut seen) = (run.history(), BTreeSet::new());
     let read = history.program.read.iter().filter_map(|id| Some(history.partition(*id)?.topic));
     let mut names = BTreeSet::from_iter(read).into_iter().map(|id| run.schedule().topic_name(id));
@@ -127,7 +124,9 @@ pub fn without_effect(
         around.idle_lines.contains(line)
             || own.all(|action| !action.done || Some(action.time_us) != first)
     });
-    idle.into_iter().map(|line| (line, x.no_effect(&line.to_string(), script.line(line)))).collect()
+    idle.into_iter()
+        .map(|line| (line, x.no_effect(&line.to_string(), &script.line(line))))
+        .collect()
 }
 
 type Counted = fn(&ClusterTexts, &str) -> String;

@@ -132,8 +132,9 @@ impl Viewer {
         if let Some(events) = last.cut_short {
             run.limit(events, u64::MAX);
         }
+        self.agrees = self.agrees && (lines.is_empty() || script.extend(lines, run).is_ok());
+        script.renew(last.now, run);
         self.agrees = self.agrees
-            && (lines.is_empty() || script.extend(lines, run).is_ok())
             && chunks.into_iter().all(|chunk| replay(run, chunk).is_ok())
             && journal::reaches(run, last.now, &last.hash);
         if last.has_ended {
@@ -158,8 +159,7 @@ impl Viewer {
         }
         let ledger = run.ledger();
         if view.verdict.is_empty() {
-            view.verdict =
-                result::judge(script, (run, &ledger), &last.circumstances).report.verdict;
+            view.verdict = result::judge(script, (run, &ledger), &last.circumstances).verdict;
         }
         let brokers = run.history().brokers.iter();
         let states = brokers.filter_map(|own| Some((own.broker, own.states.last()?.1)));

@@ -37,7 +37,7 @@ fn runner(printer: Arc<Told>, caveats: Vec<String>) -> Runner {
         printer,
         page_lang: None,
         caveats,
-        is_strict: true,
+        ends_by_signal: false,
         time_limit: None,
         samples: Default::default(),
         hooks: Default::default(),
@@ -56,7 +56,7 @@ fn runs_in_one_process_end_one_by_one_and_keep_their_own_caveats() {
             program.arg("60");
             runner.start(program).expect("it runs");
             ready.send((runner.servers().to_owned(), runner.stopper())).expect("the test waits");
-            runner.run().expect("it ends").outcome.report
+            runner.run().expect("it ends").report
         });
         (caveat, told, run, started.recv().expect("it starts"))
     });

@@ -14,9 +14,7 @@ use serde::{Deserialize, Serialize};
 pub struct ProgramReport {
     /// Number of the format, 1.
     pub format: u32,
-    /// False if the program or an expectation failed, nothing connected, or a limit was reached.
-    /// Lost records don't count, unless an expectation is about them. With `--strict`, true only if
-    /// `result` is `passed`.
+    /// True if `result` is `passed`.
     pub passed: bool,
     /// `passed`, `failed` or `cant_tell`. While the cluster runs, the result so far.
     pub result: ProgramResult,
@@ -80,7 +78,7 @@ pub enum ProgramResult {
 }
 
 impl ProgramResult {
-    /// The exit status with `--strict`.
+    /// The exit status.
     pub fn status(self) -> u8 {
         match self {
             ProgramResult::Passed => 0,
@@ -173,7 +171,7 @@ impl ProgramReport {
         changes::actions(run, &plan.action_lines, &Names::new(run.schedule()))
     }
 
-    /// The report so far, without result and verdict. `passed` ignores the program's exit status.
+    /// The report so far, without result and verdict.
     pub fn new(plan: &Plan, run: &Run, ledger: &Ledger) -> ProgramReport {
         let expects = expects(plan, run, ledger);
         let (ledger, names) = (&ledger.program, Names::new(run.schedule()));
@@ -205,7 +203,7 @@ impl ProgramReport {
         unreached_lines.dedup();
         ProgramReport {
             format: FORMAT,
-            passed: connected && expects.iter().all(|expect| expect.held),
+            passed: false,
             result: ProgramResult::CantTell,
             verdict: Vec::new(),
             caveats: Vec::new(),

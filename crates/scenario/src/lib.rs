@@ -60,6 +60,8 @@ pub use names::Names;
 pub use parse::{is_fence, nearest, parse};
 pub use print::{print, print_compact};
 
+use highwater_protocol::Time;
+
 /// A script, what is wrong with it, and what it asks for.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Compiled {
@@ -77,14 +79,19 @@ pub fn compile(text: &str) -> Compiled {
 /// The same for a script inside a document, where it begins on `first_line`. Line numbers are the
 /// document's; byte offsets are the script's.
 pub fn compile_at(text: &str, first_line: u32) -> Compiled {
-    compile_as(text, first_line, false)
+    compile_as(text, first_line, None)
 }
 
 /// Internal: the same for a run that a real program connects to. A script that names no program
 /// gets one, and its `run` line doesn't count.
 #[doc(hidden)]
 pub fn compile_live(text: &str) -> Compiled {
-    let mut compiled = compile_as(text, 1, true);
+    compile_live_at(text, Time::ZERO)
+}
+
+/// The same for a run that has come so far: see [`Plan::renewal`].
+pub fn compile_live_at(text: &str, now: Time) -> Compiled {
+    let mut compiled = compile_as(text, 1, Some(now));
     if let Some(plan) = &mut compiled.plan {
         let properties = properties::of_brokers(&compiled.script, plan);
         plan.schedule.environment.program.as_mut().expect("it is live").properties = properties;
@@ -92,10 +99,10 @@ pub fn compile_live(text: &str) -> Compiled {
     compiled
 }
 
-fn compile_as(text: &str, first_line: u32, is_live: bool) -> Compiled {
+fn compile_as(text: &str, first_line: u32, live_at: Option<Time>) -> Compiled {
     let mut sink = diagnostic::Sink::default();
     let script = parse::parse_into(text, first_line, &mut sink);
-    let plan = lower::lower(&script, text, is_live, &mut sink);
+    let plan = lower::lower(&script, text, live_at, &mut sink);
     let plan = (!sink.has_errors()).then_some(plan);
     let diagnostics = sink.finish(text, first_line);
     Compiled { script, diagnostics, plan }

@@ -48,6 +48,7 @@ use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{BrokerSpec, Environment, TopicSpec};
 use std::collections::BTreeSet;
+use timeline::Timeline;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
@@ -71,13 +72,17 @@ pub struct Plan {
     pub racks: Vec<String>,
     /// Whose rules, defaults, settings and metrics there are.
     pub generation: Generation,
+    /// Nobody knows how long a real program runs, so an `every` without an end has only its next
+    /// rounds here. By this time, the script must be compiled again for more.
+    pub renewal: Time,
 }
 
 /// How long a run goes on after the last thing that happens, if the script does not say.
 const TAIL: Micros = Micros::from_secs(10);
 
 /// Lowers `script`; problems go into `sink`. The plan is complete only if none is an error.
-pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink) -> Plan {
+pub(crate) fn lower(script: &Script, text: &str, live_at: Option<Time>, sink: &mut Sink) -> Plan {
+    let is_live = live_at.is_some();
     let mut lowering = Lowering::new(script, text, sink);
     lowering.take_generation();
     lowering.leave_out_other_eras();
@@ -92,7 +97,7 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
     lowering.clients();
     lowering.join_outputs();
     lowering.racks();
-    let (actions, action_lines, end) = lowering.timeline(is_live.then_some(program::LIVE_END));
+    let Timeline { actions, action_lines, end, renewal } = lowering.timeline(live_at);
     lowering.check_running(&actions, &action_lines);
     let live_end = if is_live { program::LIVE_END } else { end };
     let expectations = lowering.expectations(live_end);
@@ -127,7 +132,7 @@ pub(crate) fn lower(script: &Script, text: &str, is_live: bool, sink: &mut Sink)
     };
     configs::drop_idle_settings(&mut schedule);
     let (racks, generation) = (lowering.racks, lowering.generation);
-    Plan { schedule, action_lines, expectations, questions, racks, generation }
+    Plan { schedule, action_lines, expectations, questions, racks, generation, renewal }
 }
 
 struct TopicEntry {

@@ -1,5 +1,7 @@
 //! The records of the script's producers, and the ids that samples carry.
 
+mod malformed;
+
 use crate::call::State;
 use bytes::Bytes;
 use highwater_protocol::transaction::Decision;
@@ -124,7 +126,7 @@ impl Sample {
             Key::Int => Some((number as u32).to_be_bytes().into()),
         };
         let headers = self.headers.iter().map(|(name, it)| (name.clone(), ids.fill(it, number)));
-        Contents { key, headers: headers.collect(), value: ids.fill(&self.value, number) }
+        Contents { key, headers: headers.collect(), value: Some(ids.fill(&self.value, number)) }
     }
 }
 
@@ -132,7 +134,7 @@ impl Sample {
 struct Contents {
     key: Option<Vec<u8>>,
     headers: Vec<(String, Vec<u8>)>,
-    value: Vec<u8>,
+    value: Option<Vec<u8>>,
 }
 
 /// What the producers with a `sample` write.
@@ -153,7 +155,7 @@ impl State {
                 // Each begins with its version. The value is the epoch of the coordinator.
                 BatchKind::Marker(decision) => Contents {
                     key: Some(vec![0, 0, 0, u8::from(decision == Decision::Commit)]),
-                    value: value.to_be_bytes()[2..].to_vec(),
+                    value: Some(value.to_be_bytes()[2..].to_vec()),
                     ..Contents::default()
                 },
                 _ => self.scripted(batch, value).unwrap_or_default(),
@@ -172,7 +174,7 @@ impl State {
                     .wrapping_add_unsigned(index),
                 timestamp: self.made_at(batch, index),
                 key: key.map(Into::into),
-                value: Some(value.into()),
+                value: value.map(Into::into),
                 headers: headers.collect(),
             }
         };
@@ -184,6 +186,16 @@ impl State {
         self.run.schedule().program()?.values.get(self.run.producer_index(batch.producer)?)
     }
 
+    /// That of the first producer which writes one to this topic.
+    fn sample_of(&self, topic: u16) -> Option<&Sample> {
+        let schedule = self.run.schedule();
+        let mut all = schedule.producers.iter().zip(&schedule.program()?.values);
+        all.find_map(|(spec, values)| match values {
+            Values::Sample(file) if spec.topic == topic => self.samples.files.get(file),
+            _ => None,
+        })
+    }
+
     /// A producer's record with this number.
     fn scripted(&self, batch: &RecordBatch, number: u64) -> Option<Contents> {
         let spec = &self.run.schedule().producers[self.run.producer_index(batch.producer)?];
@@ -192,8 +204,9 @@ impl State {
             Values::Numbered(size) => {
                 let mut value = format!("{} {number}", spec.name).into_bytes();
                 value.resize(value.len().max(*size as usize), b' ');
-                Contents { value, ..Contents::default() }
+                Contents { value: Some(value), ..Contents::default() }
             }
+            Values::Malformed => malformed::record(self.sample_of(spec.topic), number),
         };
         if !spec.config.places_in_turn {
             let key = number.checked_rem(spec.config.keys.into());

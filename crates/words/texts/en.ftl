@@ -7243,11 +7243,12 @@ cluster-nothing-connected = Nothing connected to the cluster. Give your program 
 cluster-result-passed = Passed. { $reason }
 cluster-result-failed = Failed. { $reason }
 cluster-result-cant-tell = Can't tell. { $reason }
-cluster-not-strict = The exit status is 0. With `--strict` it would be { $status }.
 cluster-allowed = { $harm } An `expect` allows that.
+cluster-to-allow = To pass without this check, add `expect records { $measure } >= 0` to a script.
 cluster-none-acknowledged = The program sent records, but the brokers acknowledged none.
 cluster-none-fetched = The program asked for records, but got none.
 cluster-no-records = The program connected, and neither wrote nor read records.
+cluster-nothing-checked = So nothing was checked. If that is intended, add `expect records acknowledged = 0` to a script.
 cluster-skipped = Records that the program committed past, and never fetched: { $count }.
 cluster-fetched-after-commit = Records that the program committed past, and fetched only later: { $count }. If another consumer fetched them, they were skipped. Give each consumer its own `client.id`.
 cluster-shared-client-id = Consumers with the same `client.id` fetched the same records of { $topic }, which can hide a skip. Give each consumer its own.
@@ -7258,7 +7259,9 @@ cluster-deletes-topics = Topics can be deleted here, although `delete.topic.enab
 cluster-skipped-on-purpose = If it seeks forward on purpose, add `expect records skipped >= 0` to the script.
 cluster-deleted-at-risk = A topic was deleted before that was decided. Let your test wait for the election before it cleans up.
 cluster-stopped = Highwater stopped the program, and the run ended at { $time }.
-cluster-terminated = The program was stopped before it reported success. Give tests more time. Let a service exit with 0 at SIGTERM, or add a goal such as `expect records acknowledged >= 100`.
+cluster-signalled = A signal stopped the run at { $time }.
+cluster-time-limit = `--time-limit` stopped the run at { $time }.
+cluster-no-goal = The program may not have finished. Give tests more time. For a service, add a goal such as `expect records acknowledged >= 100`.
 cluster-jumped = The clock jumped by { $length } across a fault, so the program may have missed it. Run it again on a less busy machine.
 # $line, $text
 cluster-not-yet = Line { $line } hasn't happened yet: { $text }
@@ -7303,6 +7306,7 @@ cluster-written-again = Records that are in the log again, in identical batches:
 cluster-held-back = Further records that `read_committed` can't read, because an unfinished transaction comes first: { $count }.
 cluster-unacknowledged = Records that are in a log, but weren't acknowledged: { $count }. Any that the program sent again are duplicates.
 cluster-own-topics = Topics that the program created, and that aren't in the script: { $topics }.
+cluster-unknown-topics = Topics that the script names, and that never existed: { $topics }. Check their spelling.
 # $limit, $room
 cluster-no-room = A topic wasn't created or grown: Highwater simulates at most { $limit } partitions at once, with those of internal topics. There was room for { $room } more. Delete the topics that the program no longer needs.
 # $topics, $partitions
@@ -7419,6 +7423,7 @@ service-progress-cant-tell = can't tell
 service-not-side-by-side = Two healthy runs side by side didn't both work, so the runs go one at a time.
 service-leader-cut = A leader is cut from its followers, and crashes 4 s later.
 service-writes-refused = For 25 s, the output's topics have too few in-sync replicas.
+service-writes-fail = For 8 s, each write to the output's topics fails with an error that clients don't retry.
 service-outage = All brokers crash for 25 s.
 service-long-outage = All brokers crash for 330 s.
 service-lost-answer = Writes get no response, until their connections close.
@@ -7427,7 +7432,7 @@ service-kill-before-commit = The program is killed at its first commit, which ne
 service-evicted = The program is paused for 11 s during a commit, and loses its partitions.
 service-kill-unsent = The program's writes stop getting through, until it is killed.
 service-cold-start = The first broker is down before the program starts, and stays down.
-service-malformed = Three malformed records come among good ones.
+service-malformed = Five malformed records come among good ones.
 service-backlog-kill = A backlog builds up. The program is killed during it, and again at its next commit.
 service-deployment = The program is deployed again while it has work to do.
 service-dependency-down = `--break` takes the program's dependency down for 15 s.
@@ -7466,6 +7471,7 @@ service-needs-input = The program reads { $topic }, and doesn't end. Feed it wit
 service-never-ended = The program hadn't ended at { $time }. A service needs `--input` or `--send`, and a slow job a longer `--wait`.
 service-too-slow = The program was still working at { $time }. Raise `--wait`.
 service-no-request = The fault never happened, because the program didn't send the request that it waits for. If it sends that seldom, raise `--wait`.
+service-no-failed-write = No write failed, because the program didn't write to its usual topics in that time. To pass without this scenario, add `--skip writes-fail`.
 service-no-effect = This line had no effect: { $line }. Check its names and its time.
 service-unavailable = A partition stayed without a leader, or without enough in-sync replicas. Let each fault end, or give the topics more replicas.
 service-wrong-line = The scenario can't run on this cluster: { $message }.
@@ -7481,26 +7487,29 @@ service-missing-anyway = { $id } gave no result, and none in a healthy run after
 service-only-at-stop = The program made no progress after the fault, but nothing is missing in the end. Raise `--wait`.
 service-still-waiting = Ids that the program had yet to handle at the end: { $count }. Run it again.
 service-none-applies = No chosen scenario applies to this program. Choose another with `--only`.
+service-does-not-apply = It doesn't apply to this program or cluster.
 service-exited = The program failed once ({ $status }).
 # $count, $status
 service-exited-often = The program failed { $count } times, the first with { $status }.
 service-fed-again = A healthy run afterwards got the same ids, so your database may have them now.
 # $count, $topic
 service-set-aside = Ids that went to { $topic }, and don't count as lost: { $count }.
-service-taken-for-letters = Highwater took that for a dead-letter topic. Check that it keeps whole records, and that something reads it.
 # $count, $topic
 service-read-again = Ids that went to { $topic } and have no result: { $count }. The program reads that topic itself, and is past them there. If it is for retries, they are lost. If it is for dead letters, add `--dead-letters { $topic }`.
 # $count, $topic
 service-unread-retries = Ids that went to { $topic } and have no result: { $count }. Its name suggests retries, but the program didn't read that topic. If another service does, add `--dead-letters { $topic }`.
 # $count, $topic
 service-partial-letters = Ids that went to { $topic } and have no result: { $count }. The records there may lack parts of your sample, or of what `--send` sent. If they are only a log, the ids are lost. If they are dead letters, add `--dead-letters { $topic }`.
+# $count, $topic
+service-undeclared-letters = Ids that went to { $topic } and have no result: { $count }. If that topic is only a log, they are lost. If it keeps dead letters, add `--dead-letters { $topic }`.
 # $count, $topic, $records
 service-unreadable-letters = Ids without a result: { $count }. They may be in { $topic }, whose records have no id that can be read ({ $records } of them). Keep the original key, or the id, in each dead letter.
 # $count, $all
 service-filtered = { $count } of { $all } ids gave no result even without a fault. Such ids aren't judged.
-service-in-retry-topic = Ids that still waited in a retry topic at the end, and don't count as lost: { $count }.
+service-declare-filter = If the program drops them on purpose, add `--filters`.
+service-in-retry-topic = Ids that still waited in a retry topic at the end: { $count }. Raise `--wait` to twice the time that all retries take.
 # $count
-service-committed-early = Ids that were committed while the dependency was down, and got their results later: { $count }. A crash in between would lose them, unless the program keeps them on disk.
+service-committed-early = Ids that were committed while the dependency was down, and got their results later: { $count }. A crash in between would lose them, unless the program keeps them on disk. To try that, add a `crash program` line 5 s into the script of `--print dependency-down`. If that passes, add `--skip dependency-down` here.
 # $partition, $offset, $count
 service-blocks-partition = The program never got past the malformed record in { $partition }, at offset { $offset }. That blocks this partition. Ids that wait: { $count }.
 # $partition, $offset, $count, $others
@@ -7512,14 +7521,17 @@ service-backlog-alone = Of { $count } ids that were fed at once, some are missin
 service-survived = The brokers could still see the program after it was killed, stopped or paused, so the fault didn't happen. If it runs in a container or under a daemon, add `--kill` with a command that kills it. End any copy that is left.
 service-survived-kill = The brokers could still see the program after it was killed, stopped or paused, so the fault didn't happen. Check that `--kill` ends the service at once. That command can't pause it. End any copy that is left.
 service-unconfirmed = The program had no connection when it was killed, so the brokers didn't see it end. Keep it down for 4 s while a broker is up, or kill it while it is connected.
+service-pause-unconfirmed = The brokers couldn't see whether the pause reached the program. Keep it paused for 4 s while a broker is up.
 service-leaks = The tool refused connections, because { $count } were open. Let the program close the clients that it no longer uses.
+# $earlier, $last
+service-connections-grow = The program's open connections grew from { $earlier } to { $last }. Let it close the clients that it no longer uses. If it needs so many, add `--connections { $last }`, or more.
 service-out-of-ids = A run can follow { $count } ids, and this one needed more. Use a lower rate, smaller bursts or a shorter `run`.
 service-taken-for-input = Ids reach { $topics } while the program is stopped, so records there don't count as its results.
 service-only-others = Ids reached only { $topics }, and they do that without the program. Check that it reads its input and that no other copy runs, or add `--results`.
 service-more-others = In a second run, ids also reached { $topics } while the program was stopped. Let `--send` write to the same topics each time, and stop other programs that use these ports.
 service-results-without = `--results` printed ids that were fed while the program was stopped. Let it print only what the program has stored, and end any other copy of the program.
 service-no-id-in-kafka = No id went through Kafka, so the brokers can't see who made the results. Let `--results` print what the program has stored, and check that the program writes its input to Kafka.
-service-topics-not-judged = Only what `--results` prints is judged, and that wasn't read from Kafka. To judge what reaches { $topics }, leave out `--results`.
+service-results-unread = `--results` printed ids that nothing had read from Kafka, so it can't show a loss there. Let it print only what the program stores after reading. To judge what reaches { $topics }, leave out `--results`.
 service-no-later-result = No input after the fault gave a result as on a healthy cluster. Look at the program's log, or raise `--wait`.
 # $topic
 service-still-aside = New ids still went to { $topic } after the fault, and none gave its usual result. Check that the program reconnects, and that a circuit breaker closes again. If that takes longer, raise `--wait`.
@@ -7560,7 +7572,11 @@ service-tried = Tried: { $names }.
 service-nothing-in = Nothing found: { $names }.
 service-not-applicable = Not for this program or cluster: { $names }.
 service-needs-break = Not tried: a failure of your database or another dependency. For that, add `--break` and `--mend`.
-service-no-pause = Not tried: evicted, because `--kill` can't pause a service.
+service-no-pause = Not tried, because `--kill` can't pause a service.
+service-to-skip = To pass without it, leave it out with `--skip { $name }`.
+service-drop-from-only = To pass without it, leave it out of `--only`.
+service-needs-sample = Not tried, because `--send` can't write a malformed record. Use `--input` for that.
+service-not-on-windows = Not tried, because Windows lacks the signal for it.
 service-skipped = Left out with `--skip`: { $names }.
 service-repeats = Repeats in { $names }. `--once` makes them findings.
 service-longest = Longest outage tried: { $length }.

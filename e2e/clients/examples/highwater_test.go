@@ -9,7 +9,7 @@ import (
 
 // startKafka gives the bootstrap servers, and the URL for faults.
 func startKafka(t *testing.T) ([]string, string) {
-	tool := exec.Command("highwater", "cluster", "--strict", "--until-stdin-closes")
+	tool := exec.Command("highwater", "cluster", "--until-stdin-closes")
 	tool.Stderr = new(strings.Builder)
 	stdin, _ := tool.StdinPipe()
 	stdout, _ := tool.StdoutPipe()

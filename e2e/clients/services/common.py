@@ -58,11 +58,18 @@ def commit(own, **what):
 
 
 def is_order(message):
-    return message.value().startswith(b"{")
+    try:
+        order(message)
+    except ValueError:
+        return False
+    return True
 
 
 def order(message):
-    return json.loads(message.value())["id"]
+    fields = json.loads(message.value() or "")
+    if "id" not in fields:
+        raise ValueError("it has no id")
+    return fields["id"]
 
 
 def invoice(message):

@@ -12,7 +12,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::{fs, panic, process};
 
-pub fn run(path: &Path, results: &Results, is_strict: bool, lang: Lang) -> Answer {
+pub fn run(path: &Path, results: &Results, lang: Lang) -> Answer {
     let (name, journal) = (path.display().to_string(), Arc::new(read(path)?));
     let usual = panic::take_hook();
     if journal.writer != VERSION {
@@ -25,10 +25,10 @@ pub fn run(path: &Path, results: &Results, is_strict: bool, lang: Lang) -> Answe
     }
     let script = input::compile(Source::new(&name, journal.saved.script.clone(), lang));
     let script = script.inspect_err(Failure::report).map_err(|_| Obstacle::Script);
-    let replayed = script.and_then(|it| replay::replay(&journal, &it.script, is_strict));
+    let replayed = script.and_then(|it| replay::replay(&journal, it.script));
     panic::set_hook(usual);
     match replayed {
-        Ok(outcome) => results.write(&outcome, (&name, lang), |_| Ok(())),
+        Ok(report) => results.write(&report, &name, |_| Ok(())),
         Err(obstacle) => {
             show(&journal, &obstacle, lang);
             Err(Failure::Reported)

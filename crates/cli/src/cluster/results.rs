@@ -4,13 +4,11 @@ use super::{Arguments, printing};
 use crate::failure::Failure;
 use crate::junit::{self, Case, Suite, Trouble};
 use crate::{Answer, files, json};
-use highwater_live::{Outcome, journal};
-use highwater_words::{Lang, texts};
+use highwater_live::journal;
+use highwater_report::program::{ProgramReport, ProgramResult};
 use std::env;
 use std::io::{self, Write};
 use std::path::Path;
-
-const BROKEN: &str = "the program failed, never connected, or reached a limit";
 
 pub struct Results<'a> {
     report: Option<&'a Path>,
@@ -38,28 +36,27 @@ impl Results<'_> {
     /// Writes everything about a run that has ended.
     pub fn write(
         &self,
-        outcome: &Outcome,
-        (name, lang): (&str, Lang),
+        report: &ProgramReport,
+        name: &str,
         journal: impl FnOnce(&mut dyn Write) -> io::Result<()>,
     ) -> Answer {
-        let report = &outcome.report;
-        let (mut lines, strict) = (report.verdict.clone(), report.result.status());
-        if outcome.status == 0 && strict > 0 {
-            lines.push(texts(lang).cluster.not_strict(&strict.to_string()));
-        }
-        printing::verdict(&lines);
+        printing::verdict(&report.verdict);
         if let Some(path) = self.journal {
             files::output_in_parts(path, journal, journal::is_ours).map_err(|it| it.about(path))?;
         }
         if let Some(path) = self.report {
             let mut text = Vec::new();
             match is_junit(path) {
-                true => junit::write(&[suite(outcome, name)], &mut text)?,
+                true => junit::write(&[suite(report, name)], &mut text)?,
                 false => json::write(report, &mut text)?,
             }
             output(path, &String::from_utf8_lossy(&text), is_report)?;
         }
-        if outcome.status > 1 { Err(Failure::Reported) } else { Ok(outcome.status == 0) }
+        if report.result == ProgramResult::CantTell {
+            Err(Failure::Reported)
+        } else {
+            Ok(report.passed)
+        }
     }
 }
 
@@ -112,13 +109,10 @@ pub fn is_report(start: &str) -> bool {
         || start.contains(r#"<testsuitesname="highwater""#)
 }
 
-fn suite(outcome: &Outcome, name: &str) -> Suite {
-    let (report, output) = (&outcome.report, outcome.report.verdict.join("\n"));
-    let kind = if outcome.is_strict && outcome.status > 1 { "error" } else { "failure" };
-    let message = match outcome.is_strict {
-        true => report.verdict.first().map(String::as_str).filter(|_| !report.passed),
-        false => outcome.is_broken.then_some(BROKEN),
-    };
+fn suite(report: &ProgramReport, name: &str) -> Suite {
+    let output = report.verdict.join("\n");
+    let kind = if report.result == ProgramResult::CantTell { "error" } else { "failure" };
+    let message = report.verdict.first().filter(|_| !report.passed);
     let trouble = message.map(|it| Trouble { kind, message: it.to_owned(), text: output.clone() });
     let mut cases = vec![Case { name: "the program succeeds".to_owned(), output, trouble }];
     cases.extend(report.expects.iter().map(|expect| Case::of(expect, || report.verdict.clone())));

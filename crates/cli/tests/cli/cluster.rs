@@ -122,7 +122,7 @@ fn bad_frames_close_their_connections_with_one_sentence() {
     let (status, told) = cluster.end();
     let closed = "highwater: Closed a connection to broker 1: ";
     let reasons = Vec::from_iter(told.lines().filter_map(|line| line.strip_prefix(closed)));
-    assert_eq!((status, reasons.len()), (0, 4), "{told}");
+    assert_eq!((status, reasons.len()), (2, 4), "{told}");
     for (reason, word) in reasons.iter().zip(["TLS", "SASL", "1,073,741,824 bytes", "valid"]) {
         assert!(reason.contains(word), "{told}");
     }
@@ -155,11 +155,11 @@ fn lines_of_script_happen_now_and_replay_to_the_same_hash() {
     assert!(cluster.responds(1, REQUEST));
     assert!(cluster.ask(("GET", "report"), "", "").1.contains("\"action\": \"crash broker 3\""));
     let (status, told) = cluster.end();
-    assert!(status == 0 && told.contains("Line 3 never happened"), "{told}");
+    assert!(status == 2 && told.contains("Line 3 never happened"), "{told}");
 
     let report: Value = serde_json::from_str(&folder.text("a.json")).expect("it is JSON");
     assert_eq!(report["unreached_lines"], serde_json::json!([3, 7]));
-    let replayed = folder.call(&["cluster", "--replay", "a.journal"], 0).stderr;
+    let replayed = folder.call(&["cluster", "--replay", "a.journal"], 2).stderr;
     assert!(replayed.contains(report["trace_hash"].as_str().expect("it has a hash")), "{replayed}");
     folder.put("a.journal", folder.text("a.journal").replace("broker 3", "broker 1"));
     assert!(
@@ -184,7 +184,7 @@ fn the_program_gets_the_addresses_and_signals_and_its_failure_counts() {
     let replayed = folder.call(&["cluster", "--replay", "a.journal"], 1).stderr;
     assert!(replayed.contains("The program failed (signal: 15"), "{replayed}");
     // The next run may replace that report.
-    folder.call(&["cluster", "--report", "a.xml", "--", "true"], 1);
+    folder.call(&["cluster", "--report", "a.xml", "--", "true"], 2);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 mod evidence;
 mod failures;
+mod gaps;
 mod handlers;
 pub mod program;
 
@@ -72,13 +73,14 @@ fn a_loss_a_repeat_and_a_stall_are_found_and_correct_services_are_not_accused() 
     let [brief, once] = [&["--wait", "6s"][..], &["--once"]].map(|more| [&SINK, more].concat());
     let unsaved = "at 0s before commit crash program app for 100ms\n\
         at 0s before commit evict program app\n";
-    let [lost, repeated, stalled, correct, tolerated, filtered] = all([
+    let [lost, repeated, stalled, correct, tolerated, dropping, filtered] = all([
         (KILL, &brief, "commits-first"),
         (unsaved, &once, "saves-first"),
         (KILL, &brief, "starts-once"),
         (KILL, &once, "saves-first"),
         (unsaved, &SINK, "saves-first"),
         (KILL, &brief, "filters"),
+        (KILL, &[&brief[..], &["--filters"]].concat(), "filters"),
     ]);
     lost.has(1, &["lost"], "The commit came before the output");
     repeated.has(1, &["repeated"], "fetches that record again");
@@ -86,6 +88,7 @@ fn a_loss_a_repeat_and_a_stall_are_found_and_correct_services_are_not_accused() 
     correct.has(0, &[], "Longest outage tried: 100 ms");
     tolerated.has(0, &[], "`--once` makes them findings");
     assert!(tolerated.printed.contains("sessions") && !correct.printed.contains("sessions"));
+    dropping.has(2, &[], "add `--filters`");
     filtered.has(0, &[], "gave no result even without a fault");
     assert!(lost.printed.starts_with("Your program will be started and killed many times."));
     assert!(lost.printed.lines().nth(1).is_some_and(|it| it.starts_with("This takes about 1 min")));

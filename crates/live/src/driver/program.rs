@@ -138,7 +138,7 @@ impl Driver {
         let is_heard = self.ports.iter().any(|port| !self.run().refuses_connections(port.broker));
         match (&mut self.presence, action) {
             (Some(presence), Crash) => presence.killed(peers),
-            (Some(presence), Pause) => presence.expect_silence(),
+            (Some(presence), Pause) => presence.paused(),
             // A paused program wakes up to handle SIGTERM.
             (Some(presence), _) => presence.revived(is_heard),
             (None, _) => {}
@@ -204,6 +204,10 @@ impl Driver {
                 presence.expect_silence();
             }
         }
+    }
+
+    pub fn connections(&self) -> usize {
+        self.peers.len()
     }
 
     pub fn is_closing(&self) -> bool {

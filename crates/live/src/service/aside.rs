@@ -9,12 +9,13 @@ use highwater_wire::{Ids, Origin, Standing, Stored};
 use highwater_words::texts;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Shorter words, such as `id`, are in any text.
-const WORD_MIN: usize = 3;
+fn is_declared(test: &Test, name: &str) -> bool {
+    test.dead_letters.iter().any(|declared| declared == name)
+}
 
 pub fn is_dead_letter_topic(test: &Test, name: &str) -> bool {
     let lower = name.to_ascii_lowercase();
-    test.dead_letters.iter().any(|declared| declared == name)
+    is_declared(test, name)
         || lower.split(['.', '-', '_']).any(|word| ["dlt", "dlq"].contains(&word))
         || lower.replace(['.', '-', '_'], "").contains("deadletter")
 }
@@ -30,32 +31,28 @@ pub fn may_hold_retries(test: &Test, name: &str, healthy: Option<&Profile>) -> b
         && !is_dead_letter_topic(test, name)
 }
 
-/// Whether a record has an input's sample with this id: as it is, or else all of its words, since a
-/// dead letter may escape the original. What `--send` has sent is unknown.
+/// Whether a record has an input's sample with this id. Spaces and backslashes don't count, since a
+/// dead letter may format or escape the original. What `--send` has sent is unknown.
 fn keeps_sample(test: &Test, origin: Origin, (ids, number): (Ids, u32)) -> bool {
     let Origin::Program(record) = origin else { return false };
     let [key, value] = [record.key, record.value].map(Option::unwrap_or_default);
     let mut bytes = [key, value, record.headers].concat();
     bytes.extend(base64::decoded(value).flatten());
-    let lowercase = |bytes: &[u8]| String::from_utf8_lossy(bytes).to_ascii_lowercase();
-    let text = lowercase(&bytes);
-    test.samples.values().any(|sample| {
-        let original = lowercase(&ids.fill(&sample.value, number.into()));
-        let words = original.split(|it: char| !it.is_ascii_alphabetic());
-        let words = Vec::from_iter(words.filter(|word| word.len() >= WORD_MIN));
-        text.contains(original.trim())
-            || !words.is_empty() && words.iter().all(|word| text.contains(word))
-    })
+    let bare = |bytes: &[u8]| {
+        String::from_utf8_lossy(bytes).replace(|it: char| it.is_whitespace() || it == '\\', "")
+    };
+    let text = bare(&bytes);
+    test.samples.values().any(|it| text.contains(&bare(&ids.fill(&it.value, number.into()))))
 }
 
-/// For each id, the new topics that have its record, and not only the id.
+/// For each id, the new dead-letter topics that have its record, and not only the id.
 pub type Copies = BTreeMap<u32, BTreeSet<String>>;
 
 pub fn copies(test: &Test, driver: &Driver, ids: Ids, healthy: &Profile) -> Copies {
     let (run, mut copies) = (driver.run(), Copies::new());
     for own in existing(run) {
         let topic = topic_of(run, own);
-        if !healthy.is_new(topic) || is_named_for_retries(topic) {
+        if !healthy.is_new(topic) || !is_dead_letter_topic(test, topic) {
             continue;
         }
         driver.cluster().read_log(own.partition, |Stored { standing, origin, .. }| {
@@ -76,11 +73,11 @@ fn letter_topic<'a>(
     number: u32,
 ) -> Option<&'a String> {
     let topics = &trial.survey.ids[&number].topics;
-    let is_named = |topic: &&String| healthy.is_new(topic) && is_dead_letter_topic(test, topic);
-    topics.iter().find(is_named).or_else(|| topics.intersection(trial.copies.get(&number)?).next())
+    let declared = topics.iter().find(|topic| healthy.is_new(topic) && is_declared(test, topic));
+    declared.or_else(|| topics.intersection(trial.copies.get(&number)?).next())
 }
 
-/// Ids that lack their results, and are only in a new topic that doesn't seem to hold dead letters.
+/// Ids that lack their results, and are only in a new topic that isn't known to keep their records.
 /// A control run with the same ids can show that this is their usual way.
 pub fn stranded<'a>(
     test: &Test,
@@ -105,9 +102,10 @@ pub fn stranded<'a>(
 pub fn stranded_doubt(test: &Test, stranded: &BTreeMap<u32, &String>) -> Option<String> {
     let (x, topic) = (texts(test.lang).service, stranded.values().next()?);
     let ids = count(stranded.values().filter(|it| *it == topic).count() as u64);
-    Some(match is_named_for_retries(topic) {
-        true => x.unread_retries(&ids, topic),
-        false => x.partial_letters(&ids, topic),
+    Some(match is_dead_letter_topic(test, topic) {
+        true => x.partial_letters(&ids, topic),
+        false if is_named_for_retries(topic) => x.unread_retries(&ids, topic),
+        false => x.undeclared_letters(&ids, topic),
     })
 }
 
@@ -118,22 +116,13 @@ pub fn notes(
     stranded: &BTreeMap<u32, &String>,
 ) -> Vec<String> {
     let (t, mut counts) = (texts(test.lang), BTreeMap::<&String, u64>::new());
-    let mut guessed = BTreeSet::new();
     for (number, trace) in trial.survey.due().filter(|(number, _)| !stranded.contains_key(number)) {
         let letters = letter_topic(test, (trial, healthy), number);
-        guessed.extend(letters.filter(|topic| !is_dead_letter_topic(test, topic)));
         if let Some(topic) = letters.or(healthy.aside(trace)) {
             *counts.entry(topic).or_default() += 1;
         }
     }
-    let note = |(topic, ids): (&String, u64)| {
-        let note = t.service.set_aside(&count(ids), topic);
-        match guessed.contains(topic) {
-            true => t.cluster.and_why(&note, t.service.taken_for_letters),
-            false => note,
-        }
-    };
-    counts.into_iter().map(note).collect()
+    counts.into_iter().map(|(topic, ids)| t.service.set_aside(&count(ids), topic)).collect()
 }
 
 /// Why these ids, which have no result, may be dead letters and not lost.

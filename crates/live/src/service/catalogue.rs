@@ -9,12 +9,14 @@ use highwater_scenario::ast::ProcessVerb::{Crash, Pause, Start, Stop};
 use highwater_scenario::ast::{Action, NodeRef, ProcessVerb};
 use highwater_sim::schedule::ProgramAction::{Break, Disconnect, Evict, Hold};
 use highwater_sim::schedule::{RequestKind, Traffic};
-use highwater_words::ServiceTexts;
+use highwater_words::{ServiceTexts, texts};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Scenario {
     LeaderCut,
     WritesRefused,
+    /// No retry helps, as after a delivery timeout, which would take minutes.
+    WritesFail,
     Outage,
     LostAnswer,
     KillAfterCommit,
@@ -37,11 +39,12 @@ use Scenario::*;
 pub const DEPENDENCY_DOWN: &str = "dependency-down";
 
 /// Those that find most come first.
-pub const CATALOGUE: [(Scenario, &str); 14] = [
+pub const CATALOGUE: [(Scenario, &str); 15] = [
     (LeaderCut, "leader-cut"),
     (Malformed, "malformed"),
     (DependencyDown, DEPENDENCY_DOWN),
     (WritesRefused, "writes-refused"),
+    (WritesFail, "writes-fail"),
     (KillAfterCommit, "kill-after-commit"),
     (KillBeforeCommit, "kill-before-commit"),
     (Deployment, "deployment"),
@@ -95,6 +98,7 @@ impl Scenario {
         match self {
             LeaderCut => x.leader_cut,
             WritesRefused => x.writes_refused,
+            WritesFail => x.writes_fail,
             Outage => x.outage,
             LostAnswer => x.lost_answer,
             KillAfterCommit => x.kill_after_commit,
@@ -121,23 +125,46 @@ impl Scenario {
             | Deployment => !test.is_job(),
             Malformed => !test.scripts.inputs.is_empty(),
             DependencyDown => test.hooks.break_and_mend.is_some(),
-            LeaderCut | WritesRefused | Outage | LostAnswer | ColdStart | LongOutage | Own => true,
+            LeaderCut | WritesRefused | WritesFail | Outage | LostAnswer | ColdStart
+            | LongOutage | Own => true,
         }
     }
 
+    /// Whether the program can meet this failure, even if the test can't cause it.
     pub fn applies_to(self, program: &Profile, test: &Test) -> bool {
-        let fits = match self {
+        let is_service = !test.is_job();
+        match self {
             LeaderCut => program.brokers > 1,
             WritesRefused => program.writes_replicated,
-            Outage | LongOutage | Malformed | Deployment | DependencyDown | Own => true,
+            WritesFail => !program.outputs.is_empty(),
+            Outage | LongOutage | Own => true,
+            Malformed => is_service && program.reads,
+            Deployment | BacklogKill => is_service,
+            DependencyDown => test.results.is_some() || self.can_run(test),
             LostAnswer => program.awaits_responses,
-            KillAfterCommit | KillBeforeCommit | Evicted | BacklogKill => {
-                !program.groups.is_empty()
+            KillAfterCommit | KillBeforeCommit | Evicted => {
+                is_service && !program.groups.is_empty()
             }
-            KillUnsent => !program.outputs.is_empty(),
+            KillUnsent => is_service && !program.outputs.is_empty(),
             ColdStart => program.brokers > 2 && program.can_spare_broker,
+        }
+    }
+
+    /// Why a pass would claim too much while this scenario is left out. `None` if it needn't run.
+    pub fn gap(self, program: &Profile, test: &Test) -> Option<String> {
+        let t = texts(test.lang);
+        let reason = match self {
+            _ if !self.applies_to(program, test) && test.only.is_empty() => return None,
+            _ if !self.applies_to(program, test) => t.service.does_not_apply,
+            DependencyDown => t.service.needs_break,
+            Malformed => t.service.needs_sample,
+            _ if cfg!(windows) => t.service.not_on_windows,
+            _ => t.service.no_pause,
         };
-        fits && self.can_run(test)
+        Some(match test.only.is_empty() {
+            true => t.cluster.and_why(reason, &t.service.to_skip(self.name())),
+            false => t.cluster.and_why(reason, t.service.drop_from_only),
+        })
     }
 
     /// The others begin once the program has shown that it works.
@@ -163,11 +190,13 @@ impl Scenario {
                 during_write(at + 1_000, vec![cut, crash])
             }
             WritesRefused => {
-                let set = |(topic, count): &(String, _)| faults::set_min_isr(topic, *count);
+                let set =
+                    |(topic, count): &(String, _)| faults::set(topic, "min.insync.replicas", count);
                 let stop = Fault::at(0, process(Stop, brokers([stage.replica]))).for_secs(25);
                 let sets = stage.outputs.iter().map(|output| Fault::at(0, set(output)));
                 Faults::new(sets.chain([stop]).collect())
             }
+            WritesFail => during_write(at, stage.limit_sizes(8_000)),
             Outage => during_write(at, vec![Fault::at(at, process(Crash, all)).for_secs(25)]),
             LongOutage => during_write(at, vec![Fault::at(at, process(Crash, all)).for_secs(330)]),
             LostAnswer => {
@@ -193,8 +222,9 @@ impl Scenario {
             ]),
             Malformed => {
                 let lines = stage.inlets.iter().flat_map(Inlet::spoiled);
-                Faults::holding(FETCHES, 3_000, lines.collect())
+                Faults::holding(FETCHES, 4_000, lines.collect())
             }
+            BacklogKill if !stage.has_group => stage.in_backlog(|at| stage.kill(at, None)),
             // The second kill waits for the first commit after the restart.
             BacklogKill => stage.in_backlog(|at| {
                 [stage.kill(at, None), stage.kill(at + 100, Some(COMMITTED))].concat()
@@ -224,6 +254,15 @@ impl Stage {
         vec![line(self.signal(Crash)).for_secs(4), line(named(Evict, &self.program))]
     }
 
+    /// Until this millisecond, every batch is too large for the output's topics.
+    fn limit_sizes(&self, end: u64) -> Vec<Fault> {
+        let both = |(topic, usual): &(String, u64)| {
+            let set = |at, bytes| Fault::at(at, faults::set(topic, "max.message.bytes", bytes));
+            [set(0, 1), set(end, *usual)]
+        };
+        self.size_limits.iter().flat_map(both).collect()
+    }
+
     /// How many ids keep the program busy for so long.
     fn burst(&self, (length, most): (Micros, u64)) -> Vec<Fault> {
         let count = (length.0 / self.pace.0.max(1)).clamp(3, most);
@@ -242,7 +281,7 @@ impl Stage {
 }
 
 impl Inlet {
-    /// Three malformed records in one partition, each with good ones behind it. By then, the
+    /// Five malformed records in one partition, each with good ones behind it. By then, the
     /// fetches that waited at the brokers have returned.
     fn spoiled(&self) -> Vec<Fault> {
         let pair = |at: u64| {
@@ -250,6 +289,6 @@ impl Inlet {
             let good = produce(&self.feed, 2 * u64::from(self.partitions), None);
             [Fault::at(at, bad), Fault::at(at + 200, good)]
         };
-        [1_500, 1_900, 2_300].into_iter().flat_map(pair).collect()
+        [1_500, 1_900, 2_300, 2_700, 3_100].into_iter().flat_map(pair).collect()
     }
 }

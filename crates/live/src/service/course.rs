@@ -4,6 +4,7 @@
 //! no progress for long.
 
 mod absence;
+mod bypass;
 mod dependency;
 mod job;
 mod proof;
@@ -49,6 +50,8 @@ enum Step {
     Starting,
     /// Until it has given results for a while.
     Warming,
+    /// Until it is known what `--results` prints while the program can read nothing.
+    Withholding,
     /// Until the scenario's opening hold has caught something.
     Holding,
     /// Until the faults are over, and the cluster is available.
@@ -120,9 +123,15 @@ pub struct Record {
     pub has_committed: bool,
     /// How long a commit was awaited in vain after the faults.
     pub uncommitted: Option<Micros>,
+    /// Whether `--results` printed ids while the program could read nothing.
+    pub bypasses_kafka: bool,
+    /// The open connections before the healthy run's burst, and before the program was stopped.
+    pub first_connections: usize,
+    pub last_connections: usize,
     /// Whether new ids gave their usual results while the dependency was down.
     pub was_unaffected: bool,
-    /// The ids that were committed in that time, and were nowhere to be seen.
+    /// The ids that were committed in that time, and were nowhere to be seen. Empty if a kill has
+    /// shown whether the program keeps them.
     pub committed_early: BTreeSet<u32>,
     /// What `--results` printed before any input, and before the program was stopped.
     pub first_reading: Option<Arc<Reading>>,
@@ -146,7 +155,7 @@ pub struct Course<'a> {
     survey: Survey,
     surveyed: Time,
     next_survey: Time,
-    /// How many ids were fed when the proof began.
+    /// How many ids were fed when the proof began, or the withholding.
     backlog: u32,
     /// How many readings had ended when the wait without the program did.
     readings: u64,
@@ -230,6 +239,9 @@ impl<'a> Course<'a> {
     }
 
     fn enter(&mut self, step: Step, driver: &mut Driver) {
+        if self.step == Step::Draining {
+            self.record.last_connections = driver.connections();
+        }
         (self.step, self.since, self.idle, self.best) = (step, driver.run().now(), Micros::ZERO, 0);
         if step == Step::Over {
             self.stop_feeding(driver);

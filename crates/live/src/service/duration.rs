@@ -16,9 +16,9 @@ const JOBS: usize = 10;
 fn cost(scenario: Scenario, test: &Test) -> (u64, u64) {
     use Scenario::*;
     match scenario {
-        Malformed => (13, 1),
+        Malformed => (14, 1),
         ColdStart | KillBeforeCommit => (6, 2),
-        LostAnswer | Evicted => (20, 1),
+        LostAnswer | Evicted | WritesFail => (20, 1),
         KillAfterCommit => (10, 2),
         KillUnsent => (16, 2),
         BacklogKill => (16, 3),

@@ -127,9 +127,9 @@ pub fn cut(one: NodeRef, other: NodeRef) -> Action {
     Action::Link { verb: LinkVerb::Cut, link, settings: Vec::new() }
 }
 
-pub fn set_min_isr(topic: &str, count: usize) -> Action {
+pub fn set(topic: &str, key: &str, value: impl ToString) -> Action {
     let target = ConfigTarget::Topic(bare(topic.to_owned()));
-    Action::Set { target, settings: vec![setting("min.insync.replicas", count)] }
+    Action::Set { target, settings: vec![setting(key, value)] }
 }
 
 pub fn produce(producer: &str, count: u64, partition: Option<u16>) -> Action {

@@ -101,7 +101,7 @@ fn no_result(test: &Test, trial: &Trial, t: &Texts) -> String {
         (None, Some(_)) if test.is_job() => x.no_lines.to_owned(),
         (None, Some(_)) => x.no_id_printed(&trial.ids.name(0)),
         _ if !trial.other_topics.is_empty() => x.only_others(&listed(&trial.other_topics, t)),
-        _ if trial.ended.outcome.report.acknowledged == 0 => x.wrote_nothing.to_owned(),
+        _ if trial.ended.report.acknowledged == 0 => x.wrote_nothing.to_owned(),
         _ => x.no_id_written(&trial.ids.name(0)),
     }
 }
@@ -117,9 +117,15 @@ fn foreign_results(trial: &Trial, t: &Texts) -> Option<String> {
     is_surprise.then(|| t.service.more_others(&listed(&new, t)))
 }
 
-/// Whether `--results` has ids that weren't read from Kafka. `--send` may have stored them itself.
-pub fn bypasses_kafka(test: &Test, trial: &Trial) -> bool {
-    test.send.is_some() && test.results.is_some() && trial.ended.outcome.report.fetched == 0
+/// Says so if the program ends with many more connections than it had `earlier`. There is room for
+/// each to be replaced, and for one more client with a coordinator.
+pub fn leak(test: &Test, trial: &Trial, earlier: usize) -> Option<String> {
+    let brokers = trial.ended.driver.run().schedule().brokers.len();
+    let (last, most) = (trial.record.last_connections, 2 * earlier + brokers + 2);
+    (last > most.max(test.connections) && !test.is_job()).then(|| {
+        let [earlier, last] = [earlier, last].map(|it| it.to_string());
+        texts(test.lang).service.connections_grow(&earlier, &last)
+    })
 }
 
 /// The same as [`flaw`], for a run without faults.
@@ -136,9 +142,10 @@ pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
         true if is_empty => Some(no_result(test, trial, t)),
         true if test.is_job() => old_lines(test, trial),
         true if is_rejected => Some(t.service.only_dead_letters(&listed(&topics, t))),
-        true if bypasses_kafka(test, trial) && topics.is_empty() => {
-            Some(t.service.no_id_in_kafka.to_owned())
-        }
+        true if trial.record.bypasses_kafka => Some(match topics.is_empty() {
+            true => t.service.no_id_in_kafka.to_owned(),
+            false => t.service.results_unread(&listed(&topics, t)),
+        }),
         true if due.clone().all(|(_, it)| it.results.is_empty()) => Some(
             trial
                 .refusal

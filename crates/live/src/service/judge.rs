@@ -1,7 +1,7 @@
 //! What a run shows: harms, and reasons why it can't tell. A doubt about the evidence voids a harm.
 
 use super::course::{BURST, Halt};
-use super::flaws::{flaw, healthy_flaw, old_lines, read_topics};
+use super::flaws::{flaw, healthy_flaw, leak, old_lines, read_topics};
 use super::summary::whole_seconds;
 use super::survey::{Counts, Profile, Survey, Trace};
 use super::trial::Trial;
@@ -138,6 +138,7 @@ pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Tri
     if own.doubts.is_empty() && own.harms.is_empty() && !test.is_job() && !own.is_excused {
         own.doubts.extend(lack_of_progress(trial, healthy, t));
     }
+    own.doubts.extend(leak(test, trial, healthy.connections));
     let exits = trial.ended.driver.program.iter().flat_map(|program| &program.exits);
     let failures = Vec::from_iter(
         exits.filter_map(|(_, it)| if let Exit::Failed(it) = it { Some(it) } else { None }),
@@ -166,7 +167,7 @@ fn lack_of_progress(trial: &Trial, healthy: &Profile, t: &Texts) -> Option<Strin
 
 /// Lines that didn't happen, and records whose fate isn't decided.
 fn open_questions(test: &Test, trial: &Trial) -> Vec<String> {
-    let (t, driver, report) = (texts(test.lang), &trial.ended.driver, &trial.ended.outcome.report);
+    let (t, driver, report) = (texts(test.lang), &trial.ended.driver, &trial.ended.report);
     let (script, x) = (driver.script(), t.cluster);
     let parsed = parse(&script.source.text).0;
     let action = |number: u32| {
@@ -185,9 +186,11 @@ fn open_questions(test: &Test, trial: &Trial) -> Vec<String> {
     let is_moot = |line: u32| has_exited && action(line).is_some_and(needs_running_program);
     let idle = verdict::without_effect(&report.actions, script, driver.circumstances());
     let idle = idle.into_iter().map(|(line, _)| line).filter(|it| is_wanted(*it) && !is_moot(*it));
-    let mut doubts = Vec::from_iter(idle.map(|line| t.service.no_effect(script.line(line))));
+    let mut doubts = Vec::from_iter(idle.map(|line| t.service.no_effect(&script.line(line))));
     let is_unconfirmed = driver.presence.as_ref().is_some_and(Presence::is_unconfirmed);
     doubts.extend(is_unconfirmed.then(|| t.service.unconfirmed.to_owned()));
+    let is_unconfirmed = driver.presence.as_ref().is_some_and(Presence::is_pause_unconfirmed);
+    doubts.extend(is_unconfirmed.then(|| t.service.pause_unconfirmed.to_owned()));
     let exposed = verdict::with_fate(report, Fate::Exposed);
     doubts.extend(
         (report.at_risk > 0)
@@ -289,10 +292,10 @@ impl Judgement {
         self.notes.extend(aside::notes(test, (trial, healthy), &stranded));
         let early = trial.record.committed_early.iter();
         let early = early.filter(|number| has_results(survey, **number)).count() as u64;
-        self.notes.extend((early > 0).then(|| t.service.committed_early(&count(early))));
+        self.doubts.extend((early > 0).then(|| t.service.committed_early(&count(early))));
         let retried = survey.due().filter(|(_, it)| it.awaits_retry && it.results.is_empty());
         let retried = retried.count() as u64;
-        self.notes.extend((retried > 0).then(|| t.service.in_retry_topic(&count(retried))));
+        self.doubts.extend((retried > 0).then(|| t.service.in_retry_topic(&count(retried))));
     }
 
     /// An id is lost once the program is past it, and its results were awaited in vain.

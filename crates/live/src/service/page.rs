@@ -175,7 +175,7 @@ fn pictures(trial: &Trial, story: &Story, language: Lang) -> Option<[Drawn; 2]> 
         let draw = || drawing::cluster((&run, &ledger), &options(own, first), story.is_whole);
         Drawn { class: own.1, cluster: shows_replicas.then(draw).flatten(), charts: String::new() }
     });
-    journal::reaches(&mut run, end, &trial.ended.outcome.report.trace_hash).then(|| run.stop())?;
+    journal::reaches(&mut run, end, &trial.ended.report.trace_hash).then(|| run.stop())?;
     let ledger = run.ledger();
     let mark = marked(trial, story);
     for (drawn, own) in all.iter_mut().zip(WIDTHS) {

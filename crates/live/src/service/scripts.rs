@@ -132,8 +132,10 @@ impl Scripts {
     /// The producers that a scenario needs beside the input's.
     pub(super) fn producers_of(&self, scenario: Scenario) -> String {
         let all = self.inputs.iter().zip(&self.feeds).filter(|_| scenario == Scenario::Malformed);
-        all.map(|(input, feed)| format!("producer {} topic={} keys=1\n", feed.spoiler, input.topic))
-            .collect()
+        let line = |(input, feed): (&Input, &Feed)| {
+            format!("producer {} topic={} sample=\"<malformed>\"\n", feed.spoiler, input.topic)
+        };
+        all.map(line).collect()
     }
 
     /// A scenario as `highwater cluster` runs it too.
@@ -156,7 +158,7 @@ impl Scripts {
         stage.writes = writes;
         let start = if scenario.is_from_start() { Time::ZERO } else { PRINTED_START };
         let title = format!("{name}: {}", scenario.title(x));
-        let title = if scenario == Scenario::WritesRefused {
+        let title = if matches!(scenario, Scenario::WritesRefused | Scenario::WritesFail) {
             format!("{title}\n# {}", x.name_outputs)
         } else {
             title

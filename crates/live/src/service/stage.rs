@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 const TIMED_COMMITS: usize = 3;
 /// For a scenario that is printed, and not run.
 const USUAL_PACE: Micros = Micros::from_millis(50);
+const USUAL_SIZE_LIMIT: u64 = 1_048_588;
 
 pub struct Stage {
     pub program: String,
@@ -22,6 +23,8 @@ pub struct Stage {
     pub has_group: bool,
     /// Topics with several replicas that it writes to, each with their number.
     pub outputs: Vec<(String, usize)>,
+    /// All topics that it writes to, each with its `max.message.bytes`.
+    pub size_limits: Vec<(String, u64)>,
     /// The broker with most of their replicas.
     pub replica: NodeId,
     pub inlets: Vec<Inlet>,
@@ -60,6 +63,7 @@ impl Stage {
             writes: true,
             has_group: true,
             outputs: names.iter().map(|name| ((*name).to_owned(), brokers.len().min(3))).collect(),
+            size_limits: names.iter().map(|name| ((*name).to_owned(), USUAL_SIZE_LIMIT)).collect(),
             replica: brokers[brokers.len() - 1],
             inlets: inlets.collect(),
             commits_by_timer: false,
@@ -83,6 +87,13 @@ impl Stage {
             (count > 1).then(|| (name.clone(), count))
         });
         stage.outputs = outputs.collect();
+        let limits = healthy.outputs.iter().filter_map(|name| {
+            let id = *image.topic_named(name)?.partitions.first()?;
+            let own = run.running_broker(image.partition(id)?.leader?)?.partition(id)?;
+            // Without a limit, this is more than the setting can be.
+            Some((name.clone(), own.settings.max_message_bytes.min(i32::MAX as u64)))
+        });
+        stage.size_limits = limits.collect();
         let topics = healthy.outputs.iter().filter_map(|name| image.topic_named(name));
         let written = Vec::from_iter(topics.flat_map(|topic| topic.partitions.iter().copied()));
         let held =

@@ -42,7 +42,7 @@ fn wanted_topics(driver: &Driver, has_exited: bool) -> BTreeSet<String> {
 fn failed_input(trial: &Trial) -> Option<(PartitionId, Offset)> {
     let (driver, mut due) = (&trial.ended.driver, trial.survey.due());
     let place = *due.find_map(|(_, trace)| trace.places.first())?;
-    let has_worked = trial.survey.has_results || trial.ended.outcome.report.acknowledged > 0;
+    let has_worked = trial.survey.has_results || trial.ended.report.acknowledged > 0;
     let attempts = fetches(driver, place).len();
     let has_failed = attempts >= ATTEMPTS_MIN || driver.output.most_frequent_error().is_some();
     (attempts > 0 && has_failed && !has_worked).then_some(place)
@@ -50,7 +50,7 @@ fn failed_input(trial: &Trial) -> Option<(PartitionId, Offset)> {
 
 /// Whether the program has committed its input, and has done nothing with it that the tool can see.
 fn ignores_input(trial: &Trial) -> bool {
-    let is_silent = !trial.survey.has_results && trial.ended.outcome.report.acknowledged == 0;
+    let is_silent = !trial.survey.has_results && trial.ended.report.acknowledged == 0;
     is_silent && trial.survey.has_commit_from(0)
 }
 

@@ -135,7 +135,7 @@ impl<'a> Teller<'a> {
         };
         let (all, items) =
             (count(trial.survey.due().count() as u64), count(self.healthy.items.all));
-        let report = &trial.ended.outcome.report;
+        let report = &trial.ended.report;
         let length = match trial.record.halt {
             Some(Halt::Stalled(length)) => whole_seconds(length),
             _ => String::new(),
@@ -189,6 +189,10 @@ impl<'a> Teller<'a> {
 
     /// Where an id is missing.
     fn destination(&self, trace: &Trace) -> String {
+        let mut unreached = self.healthy.usual_topics.difference(&trace.topics);
+        if let Some(topic) = unreached.next().filter(|_| trace.results.contains_key("")) {
+            return topic.clone();
+        }
         let mut topics = self.healthy.topics_with_ids.iter().filter(|it| {
             trace.results.get(*it)
                 < self.healthy.each.as_ref().map_or(Some(&1), |each| each.get(*it))
@@ -318,7 +322,7 @@ impl<'a> Teller<'a> {
         if self.id.is_some() {
             return self.tell_ending(fetches.first().copied().unwrap_or(Time::ZERO));
         }
-        let end = Time(self.trial.ended.outcome.report.end_us);
+        let end = Time(self.trial.ended.report.end_us);
         let [own, usual] = [self.trial.items, self.healthy.items].map(|it| count(it.all));
         self.steps.push((self.trial.record.healed.unwrap_or(end), x.step_copies(&own, &usual)));
     }

@@ -59,7 +59,7 @@ impl Part {
         let result =
             if doubts.is_empty() { ProgramResult::Passed } else { ProgramResult::CantTell };
         let notices = &trial.ended.driver.circumstances().notices;
-        let mut caveats = [&trial.ended.outcome.report.caveats[..], notices].concat();
+        let mut caveats = [&trial.ended.report.caveats[..], notices].concat();
         let (script, evict) = (trial.ended.driver.script(), Action::Program(ProgramAction::Evict));
         let has_evicted = script.plan.schedule.actions.iter().any(|timed| timed.action == evict);
         caveats.extend(has_evicted.then(|| texts(script.source.lang).service.evicted_early.into()));
@@ -95,8 +95,9 @@ pub fn run(
     let mut parts = vec![first];
     if let Some(profile) = profile {
         bench.others = profile.others.clone();
-        let (chosen, others): (Vec<_>, Vec<_>) =
-            catalogue::wanted(test).into_iter().partition(|it| it.applies_to(&profile, test));
+        let (chosen, others): (Vec<_>, Vec<_>) = catalogue::wanted(test)
+            .into_iter()
+            .partition(|it| it.applies_to(&profile, test) && it.can_run(test));
         let jobs = if bench.is_alone { 1 } else { test.jobs };
         duration::correction(test, &chosen, &profile, jobs).inspect(|it| tell(News::Said(it)));
         tell(News::Planned(chosen.len()));
@@ -106,7 +107,14 @@ pub fn run(
         for scenarios in [first, last] {
             parts.extend(bench.all(&scenarios, &profile, &mut tell));
         }
-        parts.extend(others.iter().map(|it| Part::new(it.name(), None, Vec::new())));
+        parts.extend(others.iter().map(|it| {
+            let gap = it.gap(&profile, test);
+            Part::new(
+                it.name(),
+                gap.is_some().then_some(ProgramResult::CantTell),
+                Vec::from_iter(gap),
+            )
+        }));
     }
     Ok(summary::report(test, parts, interrupted.load(Relaxed)))
 }
@@ -149,17 +157,19 @@ impl Bench<'_> {
                 }),
             items: trial.items,
             commits: trial.record.has_committed,
+            connections: trial.record.last_connections,
             ..Profile::of(&trial.ended.driver, &trial.survey, trial.others())
         });
-        let mut part = Part::of(HEALTHY, &trial, Vec::from_iter(flaw));
-        part.scenario
-            .notes
-            .extend(profile.as_ref().and_then(|it| summary::of_healthy(self.test, &trial, it)));
-        if profile.is_some() && flaws::bypasses_kafka(self.test, &trial) {
-            let t = texts(self.test.lang);
-            let topics = listed(&trial.survey.topics_with_ids(), t);
-            part.scenario.notes.push(t.service.topics_not_judged(&topics));
-        }
+        // These doubts don't keep the scenarios from finding something.
+        let (test, leak) =
+            (self.test, flaws::leak(self.test, &trial, trial.record.first_connections));
+        let dropped = profile.as_ref().and_then(|it| summary::of_healthy(test, &trial, it));
+        let undeclared = dropped.as_ref().filter(|_| !test.filters);
+        let t = texts(test.lang);
+        let undeclared = undeclared.map(|it| t.cluster.and_why(it, t.service.declare_filter));
+        let mut part =
+            Part::of(HEALTHY, &trial, Vec::from_iter(flaw.or(leak).into_iter().chain(undeclared)));
+        part.scenario.notes.extend(dropped.filter(|_| test.filters));
         Ok((part, profile))
     }
 
@@ -222,7 +232,13 @@ impl Bench<'_> {
             };
             self.run(&format!("{name}/control"), Purpose::Control(count, healthy), ids)
         });
-        let judgement = judge::judge(test, &trial, healthy, control.transpose()?.as_ref());
+        let mut judgement = judge::judge(test, &trial, healthy, control.transpose()?.as_ref());
+        let mut errors = trial.ended.report.refusals.iter().map(|it| it.error);
+        let was_spared =
+            scenario == Scenario::WritesFail && !errors.any(|it| it == "MESSAGE_TOO_LARGE");
+        if was_spared && judgement.doubts.is_empty() {
+            judgement.doubts.push(texts(test.lang).service.no_failed_write.to_owned());
+        }
 
         let mut part = Part::of(name, &trial, judgement.doubts);
         (part.scenario.notes, part.scenario.repeated) = (judgement.notes, judgement.repeated);

@@ -1,7 +1,7 @@
 //! The test's result, and its findings as lines of text.
 
 use super::Test;
-use super::catalogue::{self, Scenario};
+use super::catalogue::DEPENDENCY_DOWN;
 use super::suite::{HEALTHY, Part};
 use super::survey::Profile;
 use super::trial::Trial;
@@ -144,14 +144,10 @@ fn details(test: &Test, report: &ServiceReport, t: &Texts) -> Vec<String> {
     let (x, mut lines) = (t.service, Vec::new());
     let passed = names(with(report, Some(Passed)), t);
     lines.extend(passed.map(|it| if report.passed { x.tried(&it) } else { x.nothing_in(&it) }));
-    let reason = |scenario: &ScenarioReport| match catalogue::find(&scenario.name) {
-        Some(Scenario::DependencyDown) => Some(x.needs_break),
-        Some(Scenario::Evicted) if test.hooks.kill.is_some() => Some(x.no_pause),
-        _ => None,
-    };
-    let others = with(report, None).filter(|it| reason(it).is_none());
+    let needs_break = |scenario: &&ScenarioReport| scenario.name == DEPENDENCY_DOWN;
+    let others = with(report, None).filter(|it| !needs_break(it));
     lines.extend(names(others, t).map(|names| x.not_applicable(&names)));
-    lines.extend(with(report, None).filter_map(reason).map(str::to_owned));
+    lines.extend(with(report, None).filter(needs_break).map(|_| x.needs_break.to_owned()));
     lines.extend((!test.skip.is_empty()).then(|| x.skipped(&test.skip.join(t.verdict.list))));
     let repeats = report.scenarios.iter().filter(|it| it.repeated > 0 && !test.once);
     lines.extend(names(repeats, t).map(|names| x.repeats(&names)));

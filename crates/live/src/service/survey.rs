@@ -77,12 +77,18 @@ pub struct Profile {
     pub common: BTreeSet<String>,
     /// The topics that got ids.
     pub topics_with_ids: BTreeSet<String>,
+    /// Those that got every id. With `--results`, each id needs these too.
+    pub usual_topics: BTreeSet<String>,
     /// The input's partitions that gave results.
     pub lanes: BTreeSet<(String, u16)>,
     /// Those that have committed.
     pub groups: BTreeSet<String>,
     /// Whether it commits while it runs, and not only when it is stopped.
     pub commits: bool,
+    /// Whether it reads any topic.
+    pub reads: bool,
+    /// Those that were open at the end.
+    pub connections: usize,
     pub others: Others,
     /// All topics that it has written to.
     pub outputs: BTreeSet<String>,
@@ -378,10 +384,15 @@ impl Profile {
         let mut sightings = driver.cluster().sightings().iter();
         let acknowledged = [program.acknowledged.first_point(), program.acknowledged.last_point()];
         let [from, to] = acknowledged.map(|point| point.map_or(Time::ZERO, |(time, _)| time));
+        let topics = done.clone().map(|(_, trace)| trace.topics.clone());
+        let mut usual_topics = topics.reduce(|all, own| &all & &own).unwrap_or_default();
+        usual_topics.retain(|topic| !is_working_topic(topic));
         Profile {
             each: first.filter(|_| is_uniform).cloned(),
             common: places.reduce(|all, own| &all & &own).unwrap_or_default(),
             topics_with_ids: survey.topics_with_ids(),
+            usual_topics,
+            reads: !program.read.is_empty(),
             lanes: done.flat_map(|(_, it)| &it.places).map(|(id, _)| lane(run, *id)).collect(),
             groups: groups.map(|(_, name)| name.to_owned()).collect(),
             outputs: written().map(|own| topic_of(run, own).to_owned()).collect(),
@@ -409,6 +420,7 @@ impl Profile {
         let has = |(place, count): (&String, &u32)| trace.results.get(place) >= Some(count);
         let has_common = || self.common.iter().all(|place| trace.results.contains_key(place));
         self.has_usual_result(trace)
+            && (!trace.results.contains_key("") || self.usual_topics.is_subset(&trace.topics))
             && self.each.as_ref().map_or_else(has_common, |each| each.iter().all(has))
     }
 

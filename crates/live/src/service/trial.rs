@@ -176,7 +176,7 @@ impl Bench<'_> {
             printer: Arc::new(Quiet),
             page_lang: Some(*lang),
             caveats: self.test.caveats.clone(),
-            is_strict: true,
+            ends_by_signal: false,
             time_limit: None,
             samples: Samples { ids, files: samples.clone() },
             hooks: Hooks { folder: Some(folder.to_owned()), ..self.test.hooks.clone() },
@@ -225,7 +225,7 @@ impl Trial {
 
     /// The program's writes that the brokers have acknowledged and lost.
     pub fn losses(&self) -> impl Iterator<Item = &ProgramRecordsReport> {
-        let records = self.ended.outcome.report.records.iter();
+        let records = self.ended.report.records.iter();
         records.filter(|it| it.fate == Fate::Lost && !self.other_topics.contains(&it.topic))
     }
 

@@ -15,7 +15,7 @@ pub(super) const REPLICAS_MAX: usize = 10_000;
 pub(crate) const CLIENTS_MAX: usize = 200;
 /// Actions, those that undo others included.
 pub(super) const ACTIONS_MAX: usize = 100_000;
-/// Of one line with `every`.
+/// Of one line with `every`, unless it lasts as long as a real program.
 pub(super) const ROUNDS_MAX: u64 = 1_000;
 /// Pairs of nodes in all `link` statements.
 pub(super) const LINKS_MAX: usize = 400_000;
@@ -37,7 +37,8 @@ impl Lowering<'_> {
             }
         }
         let wanted = sent.iter().fold(0_u64, |sum, sent| sum.saturating_add(*sent));
-        if wanted > RECORDS_MAX {
+        // A running cluster has no known end, and stops at its own limits.
+        if wanted > RECORDS_MAX && !self.is_live() {
             let most = (0..sent.len()).max_by_key(|i| sent[*i]).unwrap_or(0);
             let problem = Problem::TooManyRecords { wanted, limit: RECORDS_MAX };
             self.report(self.producer_name(most), problem);

@@ -109,7 +109,11 @@ impl Lowering<'_> {
         }
         let size = given(reads, "record.size").map_or(0, |_| config.record_size);
         if let Some(program) = &mut self.environment.program {
-            program.values.push(sample.map_or(Values::Numbered(size), Values::Sample));
+            program.values.push(match sample {
+                None => Values::Numbered(size),
+                Some(name) if name == "<malformed>" => Values::Malformed,
+                Some(file) => Values::Sample(file),
+            });
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::actions::Doing;
 use super::limits::{ACTIONS_MAX, LINKS_MAX, ROUNDS_MAX};
+use super::program::LIVE_END;
 use super::{Lowering, TAIL, aims, rolling};
 use crate::ast::{Action as Written, NodeRef, ProcessVerb, Statement};
 use crate::diagnostic::{Problem, Thing};
@@ -12,6 +13,14 @@ use highwater_sim::schedule::{Repeat, TimedAction};
 
 /// Without a `run` line, a repeated line has at least so many rounds.
 const ROUNDS_LEAST: u64 = 3;
+
+pub(super) struct Timeline {
+    /// By time, and in the script's order among equals.
+    pub actions: Vec<TimedAction>,
+    pub action_lines: Vec<u32>,
+    pub end: Time,
+    pub renewal: Time,
+}
 
 /// An `at` line, lowered.
 struct Round {
@@ -30,6 +39,13 @@ impl Round {
         span.0.div_ceil(every.value.micros).max(1)
     }
 
+    /// How many rounds last until well after `now`. The reserve grows with the run, since each
+    /// renewal lowers all earlier rounds again.
+    fn count_beyond(&self, now: Time) -> u64 {
+        let begun = self.count(now.max(Time(self.time.value.micros))) - 1;
+        begun + ROUNDS_MAX.max(begun / 4)
+    }
+
     /// About when it is over, or when enough of its rounds are.
     fn end(&self) -> Time {
         let first = self.actions.iter().map(|timed| timed.at).max().unwrap_or(Time::ZERO);
@@ -40,42 +56,47 @@ impl Round {
 }
 
 impl Lowering<'_> {
-    /// Every action by time, the script's order among equals, the line of each, and the end of the
-    /// run. With a program, the run's end is `live_end`.
-    pub(super) fn timeline(
-        &mut self,
-        live_end: Option<Time>,
-    ) -> (Vec<TimedAction>, Vec<u32>, Time) {
+    /// `live_at` is the present of a run with a real program.
+    pub(super) fn timeline(&mut self, live_at: Option<Time>) -> Timeline {
         self.note_crashed_clients();
         let rounds = self.first_rounds();
         let end = self.end(rounds.iter().map(Round::end).max().unwrap_or(Time::ZERO) + TAIL);
         let mut timed: Vec<(TimedAction, u32)> = Vec::new();
-        for round in rounds {
-            let count = self.count_rounds(&round, end, live_end);
-            if timed.len() + round.actions.len() * count as usize > ACTIONS_MAX {
+        let (mut size, mut renewal) = (0, Time::NEVER);
+        for round in rounds.into_iter().filter(|round| !round.actions.is_empty()) {
+            let all = round.count(if live_at.is_some() { LIVE_END } else { end });
+            let count = match live_at.filter(|_| round.last.is_none()) {
+                Some(now) => all.min(round.count_beyond(now)),
+                None => self.check_rounds(&round, all),
+            };
+            size += round.actions.len() * count.min(ROUNDS_MAX) as usize;
+            if size > ACTIONS_MAX {
                 self.report_too_many(round.time.span);
                 break;
             }
             let every = round.every.map_or(Micros::ZERO, |every| every.value.into());
+            if count < all {
+                renewal = renewal.min(Time(round.time.value.micros) + every * (count - 1));
+            }
             for number in 0..count {
                 let later = |own: &TimedAction| TimedAction {
-                    at: own.at + every * number.into(),
+                    at: own.at + every * number,
                     action: own.action.clone(),
                 };
                 timed.extend(round.actions.iter().map(|own| (later(own), round.line)));
             }
-            if count > 1 && !round.actions.is_empty() {
+            if count > 1 {
                 self.environment.repeats.push(Repeat {
                     first: round.actions,
                     every,
-                    rounds: count,
+                    rounds: count as u32,
                 });
             }
         }
         order::sort_by_key(&mut timed, |(action, _)| action.at);
-        let (mut actions, lines): (Vec<_>, Vec<_>) = timed.into_iter().unzip();
+        let (mut actions, action_lines): (Vec<_>, Vec<_>) = timed.into_iter().unzip();
         aims::follow_faults(&mut actions);
-        (actions, lines, end)
+        Timeline { actions, action_lines, end, renewal }
     }
 
     fn note_crashed_clients(&mut self) {
@@ -163,12 +184,9 @@ impl Lowering<'_> {
         every.value.micros > least
     }
 
-    fn count_rounds(&mut self, round: &Round, end: Time, live_end: Option<Time>) -> u32 {
-        let count = round.count(live_end.unwrap_or(end));
-        // Nobody knows yet how long a program runs.
-        let is_open = live_end.is_some() && round.last.is_none();
+    fn check_rounds(&mut self, round: &Round, count: u64) -> u64 {
         match round.every {
-            Some(every) if count > ROUNDS_MAX && !is_open => {
+            Some(every) if count > ROUNDS_MAX => {
                 let span = count * every.value.micros;
                 let enough = span.div_ceil(ROUNDS_MAX).next_multiple_of(1_000);
                 let every_text = Duration::from_micros(enough).to_string();
@@ -177,7 +195,7 @@ impl Lowering<'_> {
                 self.report(every.span, problem);
                 1
             }
-            _ => count.min(ROUNDS_MAX) as u32,
+            _ => count,
         }
     }
 

@@ -36,6 +36,8 @@ pub enum Values {
     Numbered(u32),
     /// The contents of this file, with an id for each record.
     Sample(String),
+    /// In turn, the ways in which a record can differ from the sample of its topic.
+    Malformed,
 }
 
 /// What happens to the program's processes or connections. The simulation only records it, and

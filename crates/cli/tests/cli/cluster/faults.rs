@@ -13,7 +13,7 @@ const ONE_BROKER: &str = "brokers 1\ncluster offsets.topic.replication.factor=1 
 fn start(lines: &str, more: &[&str]) -> (Folder, Cluster) {
     let folder = Folder::with("a.hw", format!("{ONE_BROKER}{lines}"));
     folder.put("order.json", "\u{feff}{\"id\": \"{id}\"}\r\n");
-    let files = ["a.hw", "--strict", "--report", "a.json", "--journal", "a.journal"];
+    let files = ["a.hw", "--report", "a.json", "--journal", "a.journal"];
     let cluster = Cluster::start(&folder, &[&files, more].concat());
     (folder, cluster)
 }
@@ -129,7 +129,7 @@ fn the_program_is_crashed_stopped_and_started_and_the_run_ends_if_it_stays_down(
     assert_eq!(cluster.post("before produce crash program app").0, 200);
     assert!(!has_response(write(&cluster)));
     let (status, told) = cluster.wait();
-    assert!(status == 2 && told.contains("stopped before it reported success"), "{told}");
+    assert!(status == 2 && told.contains("may not have finished"), "{told}");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use std::io::Write;
 use std::net::TcpStream;
 use std::process::Stdio;
 
-const SCRIPT: &str = "topic orders replicas=[1,2,3]\nat 5h crash broker 2 # password=hunter2\n";
+const SCRIPT: &str = "topic orders replicas=[1,2,3]\nat 5h start broker 2 # password=hunter2\n";
 const REPLAY: [&str; 5] = ["cluster", "--replay", "b.journal", "--report", "b.json"];
 const NONE_LOST: &str = "The brokers acknowledged 3 records.";
 
@@ -142,9 +142,8 @@ fn the_replay_of_a_run_that_stopped_at_its_limit_stops_there_too() {
     let (status, told) = cluster.wait();
     let limit = "at its limit of 2,000,000,000 records";
     assert!(status == 2 && told.contains(limit) && !told.contains("survived"), "{told}");
-    let told = folder.call(&[&REPLAY[..], &["--strict"]].concat(), 2).stderr;
-    assert!(told.contains("Can't tell. The cluster stopped"), "{told}");
     let told = folder.call(&REPLAY, 2).stderr;
+    assert!(told.contains("Can't tell. The cluster stopped"), "{told}");
     assert!(told.contains(limit) && told.contains("same hash"), "{told}");
     assert!(folder.text("b.json").contains("\"passed\": false"));
 }

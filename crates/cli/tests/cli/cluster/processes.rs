@@ -11,6 +11,7 @@ use std::process::{Command, Stdio};
 
 const TOOL: &str = env!("CARGO_BIN_EXE_highwater");
 pub const READY: &str = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL";
+const ORDERS: &str = "topic orders replicas=[1]\n";
 pub const LINGER: &str = "sleep 60 && echo survived >&2";
 
 fn start(folder: &Folder, flags: &[&str], program: &str) -> Cluster {
@@ -52,9 +53,9 @@ fn a_signal_ends_the_service_behind_a_wrapper() {
 #[test]
 fn what_the_program_leaves_behind_is_ended_even_if_it_ignores_sigterm() {
     let program = format!("trap '' TERM; ({LINGER}) & {READY}; cat");
-    let folder = Folder::with("empty", "");
-    let cluster = start(&folder, &["--strict"], &program);
-    assert!(cluster.responds(1, REQUEST));
+    let folder = Folder::with("a.hw", ORDERS);
+    let cluster = start(&folder, &["a.hw"], &program);
+    assert!(Client::new(&cluster, "app").write(-1, 3));
     let (status, told) = close_input(cluster);
     assert!(status == 0 && !told.contains("survived"), "{told}");
 }
@@ -71,7 +72,7 @@ fn a_program_that_is_stopped_passes_only_by_its_status_or_a_goal() {
     ] {
         let script = format!("topic orders replicas=[1]\nexpect records {expect}\n");
         let folder = Folder::with("a.hw", script);
-        let flags = ["a.hw", "--strict", "--until-stdin-closes", "--journal", "a.journal"];
+        let flags = ["a.hw", "--until-stdin-closes", "--journal", "a.journal"];
         let program = format!("({LINGER}) & trap {trap} TERM; {READY}; wait");
         let cluster = start(&folder, &flags, &program);
         assert!(Client::new(&cluster, "app").write(-1, 3));
@@ -82,12 +83,45 @@ fn a_program_that_is_stopped_passes_only_by_its_status_or_a_goal() {
 }
 
 #[test]
+fn a_run_that_a_signal_stops_says_so_everywhere_and_does_not_pass() {
+    let program = format!("({LINGER}) & trap 'exit 0' TERM; {READY}; wait");
+    let script = format!("{ORDERS}expect records acknowledged >= 3\n");
+    for ending in [&["--", "sh", "-c", &program][..], &["--time-limit=1h"]] {
+        let folder = Folder::with("a.hw", &script);
+        let files = ["a.hw", "--report=a.json", "--journal=a.journal"];
+        let cluster = Cluster::start(&folder, &[&files, ending].concat());
+        assert!(Client::new(&cluster, "app").write(-1, 3));
+        let (status, told) = cluster.end();
+        assert_eq!(status, 2, "{told}");
+        let replayed = folder.call(&["cluster", "--replay=a.journal", "--report=a.xml"], 2).stderr;
+        let files = ["a.json", "a.journal", "a.xml"].map(|name| folder.text(name));
+        for output in files.iter().chain([&told, &replayed]) {
+            assert!(output.contains("t tell. A signal stopped the run at"), "{output}");
+        }
+    }
+}
+
+#[test]
+fn a_run_that_its_time_limit_stops_says_so_and_needs_a_goal() {
+    let program = format!("({LINGER}) & trap 'exit 0' TERM; {READY}; wait");
+    for (goal, wanted) in [("", 2), ("expect records acknowledged >= 3\n", 0)] {
+        let folder = Folder::with("a.hw", format!("{ORDERS}{goal}"));
+        let cluster = start(&folder, &["a.hw", "--time-limit=5s", "--journal=a.journal"], &program);
+        assert!(Client::new(&cluster, "app").write(-1, 3));
+        let (status, told) = cluster.wait();
+        let replayed = folder.call(&["cluster", "--replay=a.journal"], wanted).stderr;
+        let says_so = |it: &str| it.contains("`--time-limit` stopped the run at");
+        assert!(status == wanted && says_so(&told) && says_so(&replayed), "{told}");
+    }
+}
+
+#[test]
 fn the_time_limit_holds_although_nothing_connects() {
     let folder = Folder::with("empty", "");
-    let call = ["cluster", "--strict", "--time-limit", "50ms", "--", "sh", "-c", LINGER];
+    let call = ["cluster", "--time-limit", "50ms", "--", "sh", "-c", LINGER];
     let told = folder.call(&call, 2).stderr;
-    assert!(told.contains("stopped the program") && !told.contains("survived"), "{told}");
-    assert!(folder.call(&call[..4], 2).stderr.contains("Nothing connected"));
+    assert!(told.contains("stopped the run") && !told.contains("survived"), "{told}");
+    assert!(folder.call(&call[..3], 2).stderr.contains("Nothing connected"));
 }
 
 #[test]
@@ -96,7 +130,7 @@ fn a_hang_up_stays_ignored_under_nohup() {
     kill_process(Pid::from_child(&cluster.tool), Signal::HUP).expect("it runs");
     assert_eq!(cluster.post("pause broker 1 for 500ms").0, 200);
     assert!(cluster.responds(1, REQUEST));
-    assert_eq!(close_input(cluster).0, 0);
+    assert!(!close_input(cluster).1.contains("A signal"));
 }
 
 #[test]

@@ -12,7 +12,7 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-const SCRIPT: &str = "topic orders replicas=[1]\nstartup 10ms\nat 5h crash broker 2\n";
+const SCRIPT: &str = "topic orders replicas=[1]\nstartup 10ms\n";
 /// Notes its variables, and ends with the status that it reads.
 const PROGRAM: &str = "env > variables; echo $KAFKA_BOOTSTRAP_SERVERS; \
     echo $HIGHWATER_URL; read status; exit $status";
@@ -52,7 +52,8 @@ pub fn of(tool: &Path) -> BTreeSet<String> {
         |own: &[&str]| start(tool, &folder, &[own, &["--", "sh", "-c", PROGRAM]].concat());
     let mut fields = BTreeSet::new();
 
-    let cluster = with_program(&["a.hw", "--report", "a.json"]);
+    folder.put("late.hw", format!("{SCRIPT}at 5h crash broker 2\n"));
+    let cluster = with_program(&["late.hw", "--report", "a.json"]);
     let variables = folder.text("variables");
     let given = variables.lines().filter(|line| line.contains("127.0.0.1:"));
     let given = given.filter_map(|line| line.split_once('='));
@@ -91,10 +92,10 @@ pub fn of(tool: &Path) -> BTreeSet<String> {
     }
     lines.insert(format!("status {} if nothing connects", end_with(with_program(&[]), 0)));
 
-    let cluster = start(tool, &folder, &[]);
+    let cluster = start(tool, &folder, &["a.hw"]);
     let printed = [cluster.servers.join(","), cluster.url.clone()].map(|it| form(&it));
     lines.insert(format!("prints {} without a command", printed.join(" and ")));
-    assert!(cluster.responds(1, REQUEST));
+    assert!(cluster.responds(1, &produce(1, 3)));
     lines.insert(format!("status {} after SIGTERM without a command", cluster.end().0));
     lines.into_iter().chain(fields.iter().map(|field| format!("{FIELD}{field}"))).collect()
 }
@@ -109,7 +110,7 @@ pub fn store(tool: &Path, checkout: &Path, stored: &Path) {
         command.args(["--", "node", "../program.cjs", status]);
         command.current_dir(root().join("releases/files"));
         let ended = command.env("NODE_PATH", checkout.join("node_modules")).status();
-        assert_eq!(ended.expect("the tool starts").success(), status == "0", "{name}");
+        assert_eq!(ended.expect("the tool starts").code(), Some(1), "{name}");
     }
 }
 
@@ -150,8 +151,9 @@ fn opens(journal: &str, original: &Value) -> bool {
         assert!(told.contains(status), "the program's failure is forgotten: {told}");
     }
     if let Ok(report) = serde_json::from_str::<Value>(&folder.text("a.json")) {
-        assert_eq!(output.status.code(), Some((original["passed"] == false).into()), "{told}");
-        for field in ["passed", "trace_hash", "end_us", "acknowledged", "lost", "fetched"] {
+        let has_failed = original["passed"] == false || original["lost"] != 0;
+        assert_eq!(output.status.code(), Some(has_failed.into()), "{told}");
+        for field in ["trace_hash", "end_us", "acknowledged", "lost", "fetched"] {
             assert_eq!(report[field], original[field], "{field}");
         }
         return true;

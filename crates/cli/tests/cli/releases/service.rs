@@ -27,10 +27,10 @@ const PASS: Case = Case {
     fault: "at 1ms crash program app for 1s\n",
     flags: &[
         "--before=env >> before.env",
-        "--send=env >> send.env; echo $HIGHWATER_ID >> $HIGHWATER_DIR/inbox",
-        "--results=env >> results.env; sort -u $HIGHWATER_DIR/done",
+        r#"--send=env >> send.env; eval "$SENDER" # $HIGHWATER_ID"#,
+        "--results=env >> results.env; cat db",
     ],
-    behaviour: "relays-inbox",
+    behaviour: "saves-first",
 };
 
 /// What a record keeps of the files of a finding.
@@ -44,6 +44,7 @@ fn run(tool: &Path, case: &Case, report: &str) -> (Folder, i32) {
     command.current_dir(folder.path("")).env_clear();
     command.env("PATH", env::var_os("PATH").expect("the shell is somewhere"));
     command.env(program::BEHAVIOUR, case.behaviour);
+    command.env("SENDER", program::sender().replace("{id}", "$HIGHWATER_ID"));
     command.args(["test", "a.hw", "--wait", "6s", "--out", "out", "--report", report]);
     command.args(case.flags).args(["--", "sh", "-c", r#"env >> program.env; exec "$@""#, "sh"]);
     let output = command.args(program::command()).output().expect("the tool starts");

@@ -50,6 +50,17 @@ fn a_kill_without_a_connection_must_last_until_a_survivor_would_connect() {
 }
 
 #[test]
+fn a_pause_must_last_until_a_survivor_would_show() {
+    let flags = brief(&SINK);
+    let [short, long] = all([
+        ("at 1ms pause program app for 1s\n", &flags, "saves-first"),
+        ("at 1ms pause program app for 4s\n", &flags, "saves-first"),
+    ]);
+    short.has(2, &[], "Keep it paused for 4 s");
+    long.has(0, &[], "Passed.");
+}
+
+#[test]
 fn input_is_no_result() {
     let (sender, kill) = (program::sender(), "at 1ms crash program app for 3s\n");
     let to_kafka = brief(&["--send", &sender]);
@@ -59,9 +70,11 @@ fn input_is_no_result() {
     // This command fails without the service, as a request by HTTP would.
     let receipt = format!("kill -0 $(cat $HIGHWATER_DIR/pid) && {inbox}");
     let receipts = brief(&["--send", &receipt, "--results", "cat $HIGHWATER_DIR/inbox"]);
-    let [unwritten, written, idle, echoed, relay, sink, unheld] = all([
+    let log = format!("{receipt} && {sender}");
+    let [unwritten, written, logged, idle, echoed, relay, sink, unheld] = all([
         (kill, &receipts, "saves-first"),
         (kill, &receipts, "relays-inbox"),
+        (kill, &brief(&["--send", &log, "--results", "cat $HIGHWATER_DIR/inbox"]), "saves-first"),
         (kill, &to_kafka, "idles"),
         (kill, &echo, "relays-inbox"),
         (kill, &to_kafka, "forwards"),
@@ -69,7 +82,8 @@ fn input_is_no_result() {
         ("at 1ms hold produce for 3s\n", &to_sink, "saves-first"),
     ]);
     unwritten.has(2, &[], "No id went through Kafka");
-    written.has(0, &[], "To judge what reaches orders, leave out `--results`");
+    written.has(2, &[], "To judge what reaches orders, leave out `--results`");
+    logged.has(2, &[], "printed ids that nothing had read from Kafka");
     idle.has(2, &[], "Ids reached only orders, and they do that without the program");
     echoed.has(2, &[], "fed while the program was stopped");
     relay.has(0, &[], "Ids reach orders while the program is stopped");

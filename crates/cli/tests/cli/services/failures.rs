@@ -85,10 +85,11 @@ fn a_record_must_outlive_its_dependency_or_become_a_dead_letter() {
         sink(&["--break=true", "--mend=true"]),
         sink(&["--break=echo no >&2; false", "--mend=touch mended"]),
     );
-    let [lost, correct, aside, unaffected, failed] = all([
+    let [lost, correct, undeclared, aside, unaffected, failed] = all([
         (BREAK, &database, "handler-swallows"),
         (BREAK, &database, "handler-correct"),
         (BREAK, &database, "handler-dead-letters"),
+        (BREAK, &[&database[..], &["--dead-letters=other"]].concat(), "handler-dead-letters"),
         (BREAK, &unused, "handler-swallows"),
         (BREAK, &failing, "handler-correct"),
     ]);
@@ -100,7 +101,7 @@ fn a_record_must_outlive_its_dependency_or_become_a_dead_letter() {
     correct.has(0, &[], "Longest outage tried: 4 s");
     assert!(!correct.printed.contains("A crash in between"));
     aside.has(0, &[], "Ids that went to other, and don't count as lost");
-    aside.has(0, &[], "took that for a dead-letter topic");
+    undeclared.has(2, &[], "add `--dead-letters other`");
     unaffected.has(2, &[], "still gave its usual results");
     failed.has(2, &[], "`--break` failed (exit status: 1; no)");
     assert!(failed.folder.path("mended").exists(), "a part of the command may have worked");
@@ -110,66 +111,58 @@ fn a_record_must_outlive_its_dependency_or_become_a_dead_letter() {
 fn a_dead_letter_that_cannot_be_read_is_no_loss() {
     let flags = sink(&DATABASE);
     let [encoded, hidden, open] = all([
-        (BREAK, &flags, "handler-encodes-letters"),
+        (&format!("topic dlq\n{BREAK}"), &flags, "handler-encodes-letters"),
         (BREAK, &flags, "handler-hides-letters"),
-        (BREAK, &flags, "handler-stays-open"),
+        (BREAK, &[&flags[..], &["--dead-letters=other"]].concat(), "handler-stays-open"),
     ]);
-    encoded.has(0, &[], "Ids that went to other, and don't count as lost");
+    encoded.has(0, &[], "Ids that went to dlq, and don't count as lost");
     hidden.has(2, &[], "They may be in other, whose records have no id");
     open.has(2, &[], "New ids still went to other after the fault");
 }
 
 #[test]
 fn a_log_topic_or_an_unread_retry_topic_is_not_taken_for_dead_letters() {
-    let (flags, script) = (sink(&DATABASE), format!("topic retry\ntopic parked\n{BREAK}"));
+    let (flags, script) = (sink(&DATABASE), format!("topic retry\ntopic dlq\n{BREAK}"));
     let declared = [&flags[..], &["--dead-letters=retry"]].concat();
-    let [logged, kept, unread, handed_over, routed] = all([
+    let [logged, named, wrapped, kept, unread, handed_over, routed] = all([
         (&script, &flags, "handler-logs-to-topic"),
+        (&script, &flags, "handler-logs-to-dlq"),
+        (&script, &flags, "handler-wraps-letters"),
         (&script, &flags, "handler-logs-and-keeps"),
         (&script, &flags, "handler-never-retries"),
         (&script, &declared, "handler-never-retries"),
         ("", &sink(&["--only=backlog-kill"]), "handler-routes-rarely"),
     ]);
-    logged.has(2, &[], "lack parts of your sample");
+    logged.has(2, &[], "If that topic is only a log");
+    named.has(2, &[], "lack parts of your sample");
+    wrapped.has(0, &[], "Ids that went to dlq, and don't count as lost");
     assert!(!logged.printed.contains("don't count as lost"));
-    kept.has(0, &[], "Ids that went to parked, and don't count as lost");
+    kept.has(0, &[], "Ids that went to dlq, and don't count as lost");
     unread.has(2, &[], "the program didn't read that topic");
     handed_over.has(0, &[], "Ids that went to retry, and don't count as lost");
     routed.has(0, &[], "Ids that went to other, and don't count as lost");
 }
 
 #[test]
-fn a_log_topic_is_not_taken_for_dead_letters_if_the_sample_has_no_words() {
-    let runs = ["handler-logs-to-topic", "handler-dead-letters"].map(|behaviour| {
-        thread::spawn(|| {
-            let (folder, command) = prepare(BREAK, &sink(&DATABASE), behaviour);
-            folder.put("order.json", r#"{"id": "{id}", "金额": 25}"#);
-            finish(folder, command)
-        })
-    });
-    let [logged, kept] = runs.map(|run| run.join().expect("it doesn't panic"));
-    logged.has(2, &[], "add `--dead-letters other`");
-    kept.has(0, &[], "Ids that went to other, and don't count as lost");
-}
-
-#[test]
 fn a_record_that_is_dropped_after_its_retries_does_not_pass() {
     let (flags, script) = (sink(&DATABASE), format!("topic retry\n{BREAK}"));
     let declared = [&flags[..], &["--dead-letters=other"]].concat();
-    let [requeued, lost, unclear, logged, exposed] = all([
+    let crash = "at 1ms break dependency for 8s\nat 5s crash program app for 100ms\n";
+    let [requeued, lost, unclear, logged, exposed, forgotten] = all([
         (BREAK, &flags, "handler-requeues-once"),
         (&script, &flags, "handler-retries-from-retry"),
         (BREAK, &flags, "handler-retries-from-other"),
         (BREAK, &declared, "handler-retries-from-other"),
         (BREAK, &flags, "handler-retries-in-memory"),
+        (crash, &flags, "handler-retries-in-memory"),
     ]);
     lost.has(1, &["lost"], "last retry in retry,");
     assert!(has_in_order(&lost.page(), &["writes it to retry.", "<mark>giving up", "<svg"]));
     requeued.has(1, &["lost"], "last retry in orders,");
     unclear.has(2, &[], "add `--dead-letters other`");
     logged.has(0, &[], "Ids that went to other, and don't count as lost");
-    assert!(!logged.printed.contains("took that for"));
-    exposed.has(0, &[], "A crash in between would lose them");
+    exposed.has(2, &[], "A crash in between would lose them");
+    forgotten.has(1, &["lost"], "while its dependency was down");
 }
 
 #[test]

@@ -110,6 +110,7 @@ fn has_long_key_and_type(record: &Record) -> bool {
 
 /// Returns whether the rest of the batch is handled.
 fn handle(record: &Record, folder: &Path, behaviour: &str, client: &mut Client) -> bool {
+    assert!(record.value.is_some() || behaviour != "fails-at-null");
     let order: serde_json::Value = match serde_json::from_str(&text(record)) {
         Ok(order) => order,
         Err(error) => {
@@ -118,7 +119,9 @@ fn handle(record: &Record, folder: &Path, behaviour: &str, client: &mut Client) 
             return behaviour != "drops-batch";
         }
     };
-    let id = order["id"].as_str().expect("an order has an id");
+    assert!(order["id"].is_string() || behaviour != "fails-without-id");
+    let Some(id) = order["id"].as_str() else { return true };
+    assert!(order["card"].is_string() || behaviour != "fails-at-wrong-type");
     if behaviour == "needs-header" {
         return true;
     }
@@ -143,9 +146,13 @@ fn handle(record: &Record, folder: &Path, behaviour: &str, client: &mut Client) 
             }
             "retries-from-retry" | "never-retries" => return put_aside("retry", text(record)),
             "logs-to-topic" => return put_aside("other", format!("can't save {id}")),
+            "logs-to-dlq" => return put_aside("dlq", format!("can't save {id}")),
+            "wraps-letters" => {
+                return put_aside("dlq", serde_json::json!({ "was": text(record) }).to_string());
+            }
             "logs-and-keeps" => {
                 return put_aside("other", format!("can't save {id}"))
-                    && put_aside("parked", text(record));
+                    && put_aside("dlq", text(record));
             }
             "requeues-once" => {
                 let is_last_try = text(record).ends_with(' ');
@@ -153,7 +160,7 @@ fn handle(record: &Record, folder: &Path, behaviour: &str, client: &mut Client) 
             }
             "encodes-letters" => {
                 let payload = BASE64_STANDARD.encode(text(record));
-                return put_aside("other", format!(r#"{{"payload": "{payload}"}}"#));
+                return put_aside("dlq", format!(r#"{{"payload": "{payload}"}}"#));
             }
             "hides-letters" => return put_aside("other", format!("offset {}", record.offset)),
             _ => thread::sleep(POLL),

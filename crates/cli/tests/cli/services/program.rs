@@ -58,8 +58,11 @@ fn run() {
             let _clients = Vec::from_iter((0..1_001).map(|_| connect()));
             idle();
         }
-        "then-sets-aside" if is_restart => forward("dead"),
-        "forwards" | "then-sets-aside" => forward("other"),
+        "then-sets-aside" if is_restart => forward("dead", &behaviour),
+        "forwards" | "then-sets-aside" => forward("other", &behaviour),
+        "forwards-blindly" | "saves-and-forwards" | "saves-and-forwards-blindly" => {
+            forward("other", &behaviour)
+        }
         "then-redoes" | "then-never-commits" if !is_restart => sink("saves-first"),
         "stores-offset" => sink_with_own_offset(),
         "relays-inbox" | "relays-inbox-late" | "routes-inbox" => relay(folder, &behaviour, false),
@@ -78,7 +81,7 @@ fn idle() {
     }
 }
 
-fn forward(topic: &'static str) {
+fn forward(topic: &'static str, behaviour: &str) {
     let mut client = connect();
     client.topic = topic;
     let mut offset = client.committed();
@@ -86,7 +89,12 @@ fn forward(topic: &'static str) {
         thread::sleep(POLL);
         for record in client.read(offset) {
             (client.value, offset) = (record.value.unwrap_or_default(), record.offset + 1);
-            while !client.write(-1, 1) {}
+            if behaviour.starts_with("saves") {
+                append("db", &String::from_utf8_lossy(&client.value));
+            }
+            while !client.write(-1, 1) && !behaviour.ends_with("blindly") {
+                thread::sleep(POLL);
+            }
             client.commit(offset);
         }
     }
@@ -95,7 +103,7 @@ fn forward(topic: &'static str) {
 fn sink(behaviour: &str) {
     let mut client = connect();
     let mut committed = client.committed();
-    let mut offset = committed;
+    let (mut offset, mut leaked) = (committed, Vec::new());
     loop {
         thread::sleep(POLL);
         let records = client.read(offset);
@@ -105,6 +113,7 @@ fn sink(behaviour: &str) {
             client.commit(offset);
         }
         for id in records.iter().filter_map(|it| it.key.as_deref().or(it.value.as_deref())) {
+            leaked.extend((behaviour == "leaks").then(connect));
             if behaviour != "filters" || !crc32fast::hash(id).is_multiple_of(3) {
                 append("db", &String::from_utf8_lossy(id));
             }

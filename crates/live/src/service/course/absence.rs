@@ -38,16 +38,17 @@ impl Course<'_> {
         self.each_feed(|feed| format!("produce {feed} {count}"), driver)
     }
 
-    pub(super) fn watch_absence(&mut self, driver: &mut Driver) {
+    /// Whether all ids are sent, and `--results` has had the time to print them.
+    pub(super) fn has_settled(&mut self) -> bool {
         if self.is_sending() {
             self.idle = Micros::ZERO;
         }
         let readings = self.commands.board().readings;
         if self.idle <= QUIET + self.latency() * 2 {
             self.readings = readings;
-        } else if self.test.results.is_none() || readings >= self.readings + 2 {
-            // The second of those readings began after the wait.
-            self.enter(Step::Over, driver);
+            return false;
         }
+        // The second of those readings began after the wait.
+        self.test.results.is_none() || readings >= self.readings + 2
     }
 }

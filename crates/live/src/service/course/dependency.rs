@@ -3,6 +3,7 @@
 use super::Course;
 use crate::driver::Driver;
 use highwater_protocol::Micros;
+use highwater_sim::schedule::ProgramAction;
 
 /// Connections to the dependency may outlast its command for so long.
 const LAST_USE: Micros = Micros::from_secs(2);
@@ -31,7 +32,10 @@ impl Course<'_> {
             let early = self.survey.ids.range(first..).filter(|(_, trace)| {
                 trace.is_committed && !trace.is_done() && trace.retries.is_empty()
             });
-            self.record.committed_early = early.map(|(number, _)| *number).collect();
+            let was_killed =
+                driver.times_of(ProgramAction::Crash).any(|time| time > *since + LAST_USE);
+            self.record.committed_early =
+                early.filter(|_| !was_killed).map(|(number, _)| *number).collect();
         }
     }
 }

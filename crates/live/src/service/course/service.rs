@@ -52,6 +52,7 @@ impl Course<'_> {
         match step {
             Step::Starting => self.await_reader(driver),
             Step::Warming => self.warm(driver),
+            Step::Withholding => self.watch_withheld(driver),
             Step::Holding => self.await_catch(driver),
             Step::Faulting
                 if self.has_healed(driver)?
@@ -69,11 +70,11 @@ impl Course<'_> {
             Step::Proving => self.await_proof(driver),
             Step::Draining => self.drain(driver),
             Step::Stopping => self.await_stop(driver),
-            Step::Absent => {
-                self.watch_absence(driver);
+            Step::Absent if self.has_settled() => {
+                self.enter(Step::Over, driver);
                 Ok(())
             }
-            Step::Faulting | Step::Over => Ok(()),
+            Step::Absent | Step::Faulting | Step::Over => Ok(()),
         }
     }
 
@@ -139,7 +140,7 @@ impl Course<'_> {
     }
 
     /// Feeds ids at once until there are so many, and then no more.
-    fn burst(&mut self, total: u32, driver: &mut Driver) -> Result<(), Halt> {
+    pub(super) fn burst(&mut self, total: u32, driver: &mut Driver) -> Result<(), Halt> {
         self.stop_feeding(driver);
         self.commands.board().pace = Pace::Until(total);
         self.enter(Step::Draining, driver);
@@ -207,7 +208,11 @@ impl Course<'_> {
         };
         match self.purpose {
             Purpose::Healthy if now >= first + WARM_HEALTHY => {
-                self.burst(self.fed(driver) + BURST, driver)
+                self.record.first_connections = driver.connections();
+                match self.test.send.is_some() && self.test.results.is_some() {
+                    true => self.withhold(driver),
+                    false => self.burst(self.fed(driver) + BURST, driver),
+                }
             }
             Purpose::Scenario(..) if now >= (first + WARM).max(self.earliest_fault()) => {
                 self.begin_faults(driver)

@@ -164,7 +164,7 @@ impl Teller<'_> {
         let stored = self.writes().iter().filter(|(_, error)| error.is_none()).count();
         let is_sent_again = match self.id {
             Some(_) => stored > 1 && self.fetches().len() <= 1,
-            None => self.trial.ended.outcome.report.written_again > 0,
+            None => self.trial.ended.report.written_again > 0,
         };
         match is_sent_again {
             true => Some(self.x.cause_no_idempotence.to_owned()),

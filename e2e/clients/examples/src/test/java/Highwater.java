@@ -4,7 +4,7 @@ import java.net.URI;
 import java.net.http.*;
 
 class Highwater implements AutoCloseable {
-  final Process tool = new ProcessBuilder("highwater", "cluster", "--strict", "--until-stdin-closes").start();
+  final Process tool = new ProcessBuilder("highwater", "cluster", "--until-stdin-closes").start();
   final String servers = tool.inputReader().readLine(), url = tool.inputReader().readLine();
 
   Highwater() throws Exception {
