@@ -58,6 +58,17 @@ export function holdEngine() {
   };
 }
 
+/** For `page.addInitScript`: what a browser does that blocks the site's data. */
+export function blockStorage() {
+  const get = () => {
+    throw new DOMException("Access is denied for this document.", "SecurityError");
+  };
+  for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get });
+}
+
+/** The values in the browser's storage. */
+export const stored = (page) => page.evaluate(() => Object.values(localStorage).join("\n"));
+
 /** Opens the page with the worked example of the articles, where broker 3 has just been elected. */
 export async function openWorked(page, url) {
   await openExample(page, url, "article-example");

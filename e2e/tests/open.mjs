@@ -5,9 +5,9 @@ import { Agent, get } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { serveFile } from "../cli.mjs";
-import { by, find, ui, use } from "../controls.mjs";
+import { by, find, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, holdEngine, open, replaceAll, script, write } from "../page.mjs";
+import { blockStorage, editor, holdEngine, open, ready, replaceAll, script, stored, write } from "../page.mjs";
 
 const SCRIPT = `# Mine
 brokers   1..3
@@ -17,6 +17,8 @@ run 20s
 `;
 
 const shows = (page, topic) => page.waitForSelector(`${by("charts")}[data-partition="${topic}/0"]`);
+
+const isListed = async (page, name) => (await reach(page, ui.ownScript)).getByText(name).waitFor();
 
 /** Waits until the file holds this text. */
 async function holds(file, text) {
@@ -44,7 +46,7 @@ test("the page saves to the file that it was opened with", async ({ page }) =>
   withFile(page, SCRIPT, async ({ url, file }) => {
     await open(page, url);
     assert.equal(await script(page), SCRIPT);
-    assert.equal(await page.title(), "orders.hw · Highwater");
+    assert.equal(await page.title(), "Mine · Highwater");
     // Another script, all at once.
     const other = "brokers 1..3\ntopic other replicas=[1,2,3]\nrun 9s\n";
     await write(page, other);
@@ -59,7 +61,7 @@ test("the page saves to the file that it was opened with", async ({ page }) =>
     await page.reload();
     await shows(page, "parcels");
     assert.equal(await script(page), theirs);
-    assert.equal(await page.title(), "orders.hw · Highwater");
+    assert.equal(await page.title(), "Mine · Highwater");
   }));
 
 test("a file that has changed meanwhile stays, and a new one gets the script", async ({ page, context }) =>
@@ -74,9 +76,9 @@ test("a file that has changed meanwhile stays, and a new one gets the script", a
     await write(page, mine);
     const note = page.locator(by("file-note"));
     await note.getByText("orders-2.hw").waitFor();
-    await page.waitForFunction(() => document.title.startsWith("orders-2.hw"));
     await find.buttonOf(note).click();
     assert.equal(await note.count(), 0);
+    await isListed(page, "orders-2.hw");
     assert.deepEqual(readdirSync(folder).sort(), ["orders-2.hw", "orders.hw"]);
     assert.equal(readFileSync(join(folder, "orders-2.hw"), "utf8"), mine);
     assert.equal(readFileSync(file, "utf8"), "# theirs\n");
@@ -90,10 +92,8 @@ for (const order of ["before", "after"]) {
       await page.evaluate(holdEngine);
       const [mine, theirs] = [`${SCRIPT}# mine\n`, `${SCRIPT}# theirs\n`];
       if (order === "before") await replaceAll(field, mine);
-      const heard = page.evaluate(() => new Promise((then) => addEventListener("storage", () => then(), { once: true })));
-      await page.evaluate(() => {});
       writeFileSync(file, theirs);
-      await heard;
+      await page.waitForFunction((theirs) => window.highwaterFile.text === theirs, theirs);
       if (order === "after") await replaceAll(field, mine);
       await page.evaluate(() => window.releaseEngine());
       await page.locator(by("file-note")).getByText("orders-2.hw").waitFor();
@@ -145,7 +145,8 @@ test("a read-only file stays, and a copy gets the script", async ({ page }) =>
     assert.equal(readFileSync(join(folder, "orders-2.hw"), "utf8"), `${SCRIPT}# more\n`);
     assert.equal(readFileSync(file, "utf8"), SCRIPT);
     await page.reload();
-    await page.waitForFunction(() => document.title.startsWith("orders-2.hw"));
+    await ready(page);
+    await isListed(page, "orders-2.hw");
     assert.equal(await script(page), `${SCRIPT}# more\n`);
   }));
 
@@ -166,18 +167,57 @@ test("the tool answers many connections that open at once", async ({ page }) =>
     assert.deepEqual(await Promise.all(Array.from({ length: 12 }, ask)), Array(12).fill(200));
   }));
 
-test("without its tool, the page keeps the script in the browser", async ({ page, context }) =>
+test("a file that isn't saved is told of and offered, and is saved with the next edit", async ({ page, context }) =>
   withFile(page, SCRIPT, async ({ url, file }) => {
     await open(page, url);
     await context.route("**/file/0", (route) =>
       route.request().method() === "GET" ? route.continue() : route.fulfill({ status: 204, body: "" }),
     );
-    const mine = `${SCRIPT}# more\n`;
+    const [mine, notice] = [`${SCRIPT}# more\n`, page.locator(by("unstored"))];
     await write(page, mine);
-    await page.locator(by("file-note")).getByText("Can't save orders.hw").waitFor();
+    await notice.getByText("orders.hw isn't saved").waitFor();
     assert.equal(readFileSync(file, "utf8"), SCRIPT);
-    const kept = await page.evaluate(() => localStorage.getItem("highwater.scripts.1"));
-    assert.match(kept, /^\w+\.0\t\torders\.hw\t.*# more\\n\n$/);
+    assert.match(await stored(page), /\torders\.hw\t.*# more\\n$/);
+    const [download] = await Promise.all([page.waitForEvent("download"), use(page, ui.saveScript).click()]);
+    assert.equal(readFileSync(await download.path(), "utf8"), mine);
+    await write(page, `${mine}# again\n`);
+    await notice.waitFor();
+    await context.unroute("**/file/0");
+    await write(page, `${mine}# at last\n`);
+    await notice.waitFor({ state: "detached" });
+    assert.equal(readFileSync(file, "utf8"), `${mine}# at last\n`);
+    assert.equal(await stored(page), "");
+  }));
+
+test("the file is shown and saved while the browser's storage is blocked", async ({ page }) =>
+  withFile(page, SCRIPT, async ({ url, file }) => {
+    await page.addInitScript(blockStorage);
+    await open(page, url);
+    assert.equal(await script(page), SCRIPT);
+    await write(page, `${SCRIPT}# more\n`);
+    await holds(file, `${SCRIPT}# more\n`);
+    assert.equal(await page.locator(by("unstored")).count(), 0);
+  }));
+
+test("a long file opens, and is saved as it grows", async ({ page }) => {
+  const long = SCRIPT + `# ${"words ".repeat(16)}\n`.repeat(2500);
+  await withFile(page, long, async ({ url, file }) => {
+    await open(page, url);
+    await (await editor(page)).press("ControlOrMeta+End");
+    await page.keyboard.insertText("# more");
+    await holds(file, `${long}# more`);
+  });
+});
+
+test("what is being typed in Share reaches the file", async ({ page }) =>
+  withFile(page, SCRIPT, async ({ url, file }) => {
+    await open(page, url);
+    assert.equal(await (await reach(page, ui.shareTitle)).inputValue(), "Mine");
+    await use(page, ui.shareTitle).fill("Ours");
+    await holds(file, SCRIPT.replace("Mine", "Ours"));
+    await page.reload();
+    await ready(page);
+    assert.equal(await script(page), SCRIPT.replace("Mine", "Ours"));
   }));
 
 test("links lead to the public address, if the page has one", async ({ page, url, context }) => {

@@ -41,7 +41,7 @@ test("no pasted password is stored or linked", async ({ page, url }) => {
   await page.keyboard.press("Control+End");
   for (const text of OWN) await paste(page, text);
   await page.getByText("Passwords and keys are replaced").first().waitFor();
-  await page.waitForFunction(() => localStorage.getItem("highwater.scripts.1")?.includes("password=***"));
+  await page.waitForFunction(() => Object.values(localStorage).join().includes("password=***"));
   assert.equal((await script(page)).match(/Zq7/g).length, OWN.length);
   assert.doesNotMatch(await stored(page), /Zq7/);
 
@@ -72,7 +72,7 @@ test("a script that was stored with a password opens whole, and stays stored", a
   await page.reload();
   await ready(page);
   assert.match(await script(page), /password=Zq7/);
-  assert.equal(await page.evaluate(() => localStorage.getItem("highwater.scripts.1")), old);
+  assert.ok((await page.evaluate(() => Object.values(localStorage).join("\n") + "\n")).includes(old.slice("a.1".length)));
 });
 
 test("a lesson that speaks of tokens and secrets is whole after a reload", async ({ page, url }) => {
@@ -87,17 +87,17 @@ test("a lesson that speaks of tokens and secrets is whole after a reload", async
 
 test("the file of `highwater open` gets its password, and the browser doesn't when saving fails", async ({ page, url }) => {
   const text = "topic mine # password=Zq7\nrun 2s\n";
-  const opened = { address: "/file", name: "mine.hw", text, lost: { en: "The tool has gone." } };
+  const opened = { address: "/file", name: "mine.hw", text };
   const source = readFileSync(new URL("../../crates/cli/src/open/file.js", import.meta.url), "utf8");
-  await page.addInitScript(`window.realStorage = localStorage; ${source.replace("OPENED", JSON.stringify(opened))}`);
+  await page.addInitScript(source.replace("OPENED", JSON.stringify(opened)));
   // The response to saving is no JSON.
   await page.route("**/file", (route) => route.fulfill({ body: text }));
   await open(page, url);
   const saving = page.waitForRequest((request) => request.method() === "PUT");
   await write(page, text.replace("2s", "3s"));
   assert.match((await saving).postDataJSON().text, /password=Zq7\nrun 3s/);
-  await page.getByText(opened.lost.en).waitFor();
-  const kept = await page.evaluate(() => JSON.stringify([{ ...window.realStorage }, { ...sessionStorage }]));
+  await page.getByText("mine.hw isn't saved").waitFor();
+  const kept = await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));
   assert.match(kept, /topic mine # password=\*\*\*/);
   assert.doesNotMatch(kept, /Zq7/);
   assert.match(await script(page), /password=Zq7\nrun 3s/);

@@ -119,12 +119,8 @@ test("a link leaves the reader's own script alone", async ({ page, url, newPage 
   const later = await newPage();
   await open(later, url);
   assert.equal(await script(later), SCRIPT);
-  // Undo leads back there too, with its name.
-  await editor(page);
-  await use(page, ui.cluster).focus();
-  await page.keyboard.press("Control+z");
-  await page.waitForSelector(`${by("charts")}[data-partition="other/0"]`);
-  await page.keyboard.press("Control+z");
+  // The menu leads back there too, with its name.
+  await use(page, ui.ownScript).click();
   await page.waitForSelector(`${by("charts")}[data-partition="shared/0"]`);
   assert.match(await page.title(), /^shared, 3 brokers/);
 });

@@ -7,10 +7,12 @@ mod view;
 
 pub use view::{App, AppProps};
 
-use crate::browser::{address, clock, document, dom, engine, single, storage, texts, visibility};
+use crate::browser::{
+    address, clock, document, dom, engine, file, single, storage, texts, visibility,
+};
 use crate::components::editor::Port;
 use crate::i18n::{self, Lang};
-use crate::library::{Change, OwnScript};
+use crate::library::{Change, Library, OwnScript};
 use crate::msg::{Msg, Theme};
 use crate::shared::Shared;
 use crate::store::Store;
@@ -49,6 +51,7 @@ fn open(opening: &Opening) {
     send(&encode(opening));
     store.connect(Callback::from(move |requests| send(&encode(&requests))));
     keys::listen(&on);
+    file::listen(&on);
     let (own, editor) = (store.clone(), port.clone());
     let unread = Closure::<dyn Fn() -> Option<String>>::new(move || leave(&own, &editor));
     mask_with(&Closure::<dyn Fn(String) -> String>::new(masked).into_js_value());
@@ -80,7 +83,7 @@ fn leave(store: &Store, port: &Port) -> Option<String> {
     };
     let text = if script.id.is_file() { port.text() } else { masked(port.text()) };
     if !text.trim().is_empty() {
-        effects::store(Change::Keep(OwnScript { text: text.into(), ..script }));
+        storage::store(Change::Keep(OwnScript { text: text.into(), ..script }));
     }
     None
 }
@@ -139,8 +142,10 @@ fn language() -> Lang {
 
 /// How the page was opened, with the texts of its language.
 fn opening(texts: (Lang, String)) -> Opening {
-    let (scripts, saved) = (storage::load(storage::SCRIPTS), storage::load(storage::SCRIPT));
-    let has_newer = address::is_outdated() && (scripts.is_some() || saved.is_some());
+    let stored = storage::library();
+    let scripts: Library = file::script().into_iter().chain(stored.scripts().to_vec()).collect();
+    let (scripts, saved) = (scripts.to_string(), storage::load(storage::SCRIPT));
+    let has_newer = address::is_outdated() && (!scripts.is_empty() || saved.is_some());
     Opening {
         embed: address::query("embed").is_some(),
         is_small: address::query("embed").is_some() || dom::matches_media(SMALL),
@@ -148,7 +153,7 @@ fn opening(texts: (Lang, String)) -> Opening {
         has_pages: dom::query("meta[name=highwater-pages]").is_some(),
         fragment: if has_newer { String::new() } else { address::fragment() },
         scenario: single::scenario().filter(|_| !has_newer).unwrap_or_default(),
-        scripts: scripts.unwrap_or_default(),
+        scripts,
         saved,
         lessons: storage::load(storage::LESSONS).unwrap_or_default(),
         page: (js_sys::Math::random() * f64::from(u32::MAX)) as u32,

@@ -7,6 +7,7 @@ pub mod clipboard;
 pub mod clock;
 pub mod dom;
 pub mod engine;
+pub(crate) mod file;
 pub(crate) mod lessons;
 pub mod picture;
 pub(crate) mod single;

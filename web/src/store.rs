@@ -80,6 +80,9 @@ impl Store {
     }
 
     pub fn send(&self, msg: Msg) {
+        if msg.is_once() && dom::is_repeated_click() {
+            return;
+        }
         let held = &self.0;
         let number = held.sent.get() + u32::from(msg.is_awaited());
         held.sent.set(number);

@@ -54,9 +54,6 @@ pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
     Ok(true)
 }
 
-/// The longest script that the page keeps, in bytes (web/messages/src/library.rs).
-pub const TEXT_MAX: usize = 200_000;
-
 /// What the page shows first: a file, or the fragment of a link.
 fn first(argument: &str, lang: Lang) -> Result<(Option<ScriptFile>, String), Failure> {
     // A new file would begin as a script, which is no lesson.
@@ -65,11 +62,6 @@ fn first(argument: &str, lang: Lang) -> Result<(Option<ScriptFile>, String), Fai
     }
     let source = source::read(argument, lang)?;
     if source.file.is_some() {
-        if source.text.len() > TEXT_MAX {
-            let message = format!("{argument} is too long for the playground");
-            let help = format!("it takes {} kB; `highwater run` takes more", TEXT_MAX / 1000);
-            return Err(Failure::new(message, help));
-        }
         return Ok((Some(ScriptFile::new(argument)), String::new()));
     }
     let fragment =

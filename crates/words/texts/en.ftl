@@ -106,7 +106,10 @@ page-simulated = Simulated: { $sentence }
 page-replaying = Making the replay…
 page-paste-another = Paste another file here
 page-own-scripts = Your scripts
-page-not-stored = This browser can't store your script. Share it to keep a link.
+page-all-scripts = Show all { $count }
+page-not-stored = “{ $script }” isn't saved: this browser's storage is full or blocked.
+page-file-not-saved = { $file } isn't saved. Check that “highwater open” still runs: its terminal says more.
+page-save-script = Save as a file
 page-secret-masked = Passwords and keys are replaced by *** in links and in the browser's storage.
 # $reason, $help
 page-file-unreadable = Can't open the file: { $reason }. To fix this, { $help }.

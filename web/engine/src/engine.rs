@@ -53,8 +53,8 @@ pub use presets::{
 };
 pub use run::{CutShort, Done, Job, Past, begin_run};
 pub use script::{
-    Edit, Script, edit_between, in_common, insert_action, line_at, replaced, says_the_same,
-    utf16_place, whole_words,
+    Edit, Script, edit_between, in_common, insert_action, line_at, replaced, utf16_place,
+    whole_words,
 };
 pub use settings::{Listed, Written, chosen, controls_of, edited, set, settings, settings_in};
 pub use title::{example_changed, gist, name, named, plot};

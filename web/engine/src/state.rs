@@ -33,6 +33,7 @@ mod sweeping;
 mod tests;
 mod touring;
 mod typing;
+mod unstored;
 mod watching;
 mod window;
 
@@ -76,6 +77,7 @@ pub struct State {
     /// The script deleted last, and how many stood before it.
     pub deleted: Option<(usize, library::OwnScript)>,
     keeping: keeping::Keeping,
+    unstored: Vec<unstored::Unstored>,
     /// Whether the reader has seen the notice that passwords are masked.
     knows_of_masks: bool,
     pub lessons: Lessons,

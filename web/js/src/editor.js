@@ -11,7 +11,7 @@ import {
   undo,
   undoDepth,
 } from "@codemirror/commands";
-import { EditorState, StateEffect, Transaction } from "@codemirror/state";
+import { Compartment, EditorState, StateEffect, Transaction } from "@codemirror/state";
 import {
   Decoration,
   EditorView,
@@ -68,6 +68,8 @@ const pointField = marks(point, (words) =>
 );
 const POINTED_MS = 2500;
 
+const past = new Compartment();
+
 // `ask` holds the page's answers (highlight, complete, hover) and `leave()`, `changed(text, stepped)`:
 // whether undo or redo changed it.
 export function makeEditor(parent, text, label, ask) {
@@ -87,7 +89,7 @@ export function makeEditor(parent, text, label, ask) {
       doc: text,
       extensions: [
         lineNumbers(),
-        history(),
+        past.of(history()),
         EditorView.lineWrapping,
         completion(ask.complete),
         halfTyped(ask.typing),
@@ -102,7 +104,7 @@ export function makeEditor(parent, text, label, ask) {
         EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
         EditorView.contentAttributes.of({ "aria-label": label, "aria-keyshortcuts": "Alt+Enter", spellcheck: "false" }),
         EditorView.updateListener.of((update) => {
-          if (update.docChanged) ask.steps(undoDepth(update.state) > 0, redoDepth(update.state) > 0);
+          if (update.docChanged || update.transactions.some((t) => t.reconfigured)) ask.steps(undoDepth(update.state) > 0, redoDepth(update.state) > 0);
           const own = update.transactions.every((t) => !t.docChanged || t.annotation(byPage));
           if (own) return;
           const steps = ["undo", "redo"];
@@ -159,8 +161,9 @@ class Editor {
     this.pointing = setTimeout(() => this.view.dispatch({ effects: point.of([]) }), POINTED_MS);
   }
 
-  // Has undo lead back through the texts from before the editor came, the oldest first.
+  // Has undo lead back through these texts only, the oldest first.
   setHistory([oldest, ...later]) {
+    for (const kept of [[], history()]) this.view.dispatch({ effects: past.reconfigure(kept) });
     if (oldest === undefined) return;
     const { doc, selection } = this.view.state;
     this.setText(oldest, Transaction.addToHistory.of(false));

@@ -13,6 +13,7 @@ pub mod library;
 pub mod msg;
 pub mod secrets;
 pub mod shared;
+pub mod shelf;
 pub mod storage;
 pub mod text;
 pub mod track;

@@ -1,12 +1,9 @@
-//! The reader's own scripts as data: the last ones worked on, and how they are stored.
+//! The reader's own scripts as data: their list, and the line that each is stored as.
 
 use crate::AttrValue;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-pub const SCRIPTS_MAX: usize = 10;
-/// The longest text that is kept, in bytes. Ten of them fit into what browsers store for a page.
-pub const TEXT_MAX: usize = 200_000;
 /// Longest name in characters.
 const NAME_MAX: usize = 80;
 
@@ -25,6 +22,19 @@ impl ScriptId {
     pub fn is_file(self) -> bool {
         self.number == 0
     }
+
+    /// Reads what [`Display`](fmt::Display) wrote.
+    pub fn read(text: &str) -> Option<ScriptId> {
+        let (page, number) = text.split_once('.')?;
+        let hex = |digits| u32::from_str_radix(digits, 16).ok();
+        Some(ScriptId { page: hex(page)?, number: hex(number)? })
+    }
+}
+
+impl fmt::Display for ScriptId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:x}.{:x}", self.page, self.number)
+    }
 }
 
 /// A script that the reader wrote or changed.
@@ -32,11 +42,41 @@ impl ScriptId {
 pub struct OwnScript {
     /// Stays the same while the text changes.
     pub id: ScriptId,
-    /// The name that the reader gave it; empty while it goes by its text.
+    /// The name that the reader gave it; empty while it goes by its text. For a file, the file's name.
     pub name: String,
     /// Id of the example that it began as; empty if there is none.
     pub example: String,
     pub text: AttrValue,
+}
+
+impl OwnScript {
+    /// Reads what [`Display`](fmt::Display) wrote.
+    pub fn read(line: &str) -> Option<OwnScript> {
+        let mut fields = line.split('\t');
+        let id = ScriptId::read(fields.next()?)?;
+        let (example, name, text) = (fields.next()?.to_owned(), fields.next()?, fields.next()?);
+        let (name, text) = (tidy(&unescape(name)), unescape(text));
+        let whole = fields.next().is_none() && (id.is_file() || !text.trim().is_empty());
+        whole.then(|| OwnScript { id, name, example, text: text.into() })
+    }
+
+    #[must_use]
+    pub fn named(self, name: &str) -> OwnScript {
+        OwnScript { name: tidy(name), ..self }
+    }
+
+    /// What the reader has called it. A file's name is no title.
+    pub fn given_name(&self) -> Option<&str> {
+        Some(&*self.name).filter(|name| !name.is_empty() && !self.id.is_file())
+    }
+}
+
+/// One line: id, example, name and text, with tabs between them.
+impl fmt::Display for OwnScript {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let OwnScript { id, name, example, text } = self;
+        write!(f, "{id}\t{example}\t{}\t{}", escape(name), escape(text))
+    }
 }
 
 /// A change of the library. Each page applies it to what it knows, and to what is stored, where
@@ -51,7 +91,16 @@ pub enum Change {
     Restore(usize, OwnScript),
 }
 
-/// The reader's own scripts, the one last worked on first.
+impl Change {
+    pub fn id(&self) -> ScriptId {
+        match self {
+            Change::Keep(script) | Change::Restore(_, script) => script.id,
+            Change::Rename(id, _) | Change::Delete(id) => *id,
+        }
+    }
+}
+
+/// The reader's own scripts, the one last worked on first. Only the reader removes one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Library {
     scripts: Vec<OwnScript>,
@@ -83,25 +132,20 @@ impl Library {
     fn insert(&mut self, place: usize, script: OwnScript) {
         self.scripts.retain(|other| other.id != script.id);
         self.scripts.insert(place.min(self.scripts.len()), script);
-        while self.scripts.len() > SCRIPTS_MAX {
-            self.forget_one();
-        }
-    }
-
-    /// Forgets the oldest of the scripts that matter least: changed examples go first, scripts that
-    /// the reader named last. The newest stays.
-    fn forget_one(&mut self) {
-        let worth = |script: &OwnScript| (!script.name.is_empty(), script.example.is_empty());
-        let least = self.scripts[1..].iter().map(worth).min();
-        let place = self.scripts.iter().rposition(|script| Some(worth(script)) == least);
-        self.scripts.remove(place.unwrap_or(self.scripts.len() - 1).max(1));
     }
 
     /// Reads what [`Display`](fmt::Display) wrote. Lines that make no sense are left out.
     pub fn read(stored: &str) -> Library {
+        stored.lines().filter_map(OwnScript::read).collect()
+    }
+}
+
+/// Of scripts with the same id, the first counts.
+impl FromIterator<OwnScript> for Library {
+    fn from_iter<T: IntoIterator<Item = OwnScript>>(scripts: T) -> Library {
         let mut library = Library::default();
-        for script in stored.lines().filter_map(read_line) {
-            if library.scripts.len() < SCRIPTS_MAX && library.find(script.id).is_none() {
+        for script in scripts {
+            if library.find(script.id).is_none() {
                 library.scripts.push(script);
             }
         }
@@ -109,28 +153,11 @@ impl Library {
     }
 }
 
-/// A line a script: id, example, name and text, with tabs between them.
+/// A line a script.
 impl fmt::Display for Library {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for OwnScript { id, name, example, text } in &self.scripts {
-            let (page, number) = (id.page, id.number);
-            writeln!(f, "{page:x}.{number:x}\t{example}\t{}\t{}", escape(name), escape(text))?;
-        }
-        Ok(())
+        self.scripts.iter().try_for_each(|script| writeln!(f, "{script}"))
     }
-}
-
-fn read_line(line: &str) -> Option<OwnScript> {
-    let mut fields = line.split('\t');
-    let (page, number) = fields.next()?.split_once('.')?;
-    let hex = |digits| u32::from_str_radix(digits, 16).ok();
-    let id = ScriptId { page: hex(page)?, number: hex(number)? };
-    let (example, name, text) = (fields.next()?, fields.next()?, fields.next()?);
-    let text = unescape(text);
-    let is_there = id.is_file() || !text.trim().is_empty();
-    let whole = fields.next().is_none() && is_there && text.len() <= TEXT_MAX;
-    let example = example.to_owned();
-    whole.then(|| OwnScript { id, name: tidy(&unescape(name)), example, text: text.into() })
 }
 
 /// A name in one line, as long as a name should be.

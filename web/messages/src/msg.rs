@@ -213,8 +213,12 @@ pub enum Own {
     Import(String),
     /// The same from the bytes of the file.
     ImportFile(Vec<u8>),
-    Stored(String),
-    NotStored,
+    /// Another page or program has made these changes.
+    Changed(Vec<Change>),
+    /// Whether the last state of this script was stored; `None` for the answers to lessons.
+    Stored(Option<ScriptId>, bool),
+    /// Close the notice of work that isn't stored; `true` saves that work as a file.
+    Settle(bool),
 }
 
 /// What can happen in lessons.
@@ -331,7 +335,7 @@ pub enum Effect {
     Amend(u32, u32, String),
     /// Replace the whole script as one step of the editor.
     SetText(String),
-    /// The full editor has come: its undo leads back through these texts, the oldest first.
+    /// From now on, the editor's undo leads back through these texts only, the oldest first.
     History(Vec<String>),
     /// Take back the editor's last step.
     Undo,
@@ -356,8 +360,12 @@ pub enum Effect {
     SavePicture(Share, String),
     /// Save a web page with this scenario under this name, and hand [`Msg::Saved`] back.
     SavePage(Scenario, String),
-    /// Make this change to the stored scripts; hand [`Own::NotStored`] back if it cannot be stored.
+    /// Make this change to the stored scripts; hand [`Own::Stored`] back if it cannot be stored.
     Store(Change),
+    /// Save this script as a file of this name.
+    SaveScript(String, String),
+    /// Until the next fragment is set, a reload opens the stored script instead.
+    OutdateFragment,
     /// Keep a choice under this key, empty to forget it.
     SaveChoice(String, String),
     SetFragment(String),
@@ -508,6 +516,26 @@ impl Msg {
     pub fn is_awaited(&self) -> bool {
         !matches!(self, Msg::Frame(_))
     }
+
+    /// Whether it adds or removes something, so that a double click must send it only once.
+    pub fn is_once(&self) -> bool {
+        matches!(
+            self,
+            Msg::Act(_)
+                | Msg::ActUntilOut(..)
+                | Msg::Crash(_)
+                | Msg::StopUntilRefused
+                | Msg::CrashNewConsumer
+                | Msg::SendOne(_)
+                | Msg::AddMember(_)
+                | Msg::Build(_)
+                | Msg::KeepGoing
+                | Msg::RunOn
+                | Msg::Correct(_)
+                | Msg::ChangeFault(_, FaultChange::Remove)
+                | Msg::Own(Own::Delete(_) | Own::Restore | Own::Settle(_))
+        )
+    }
 }
 
 impl Effect {
@@ -518,6 +546,6 @@ impl Effect {
 
     /// Whether it changes the browser's history, at the entry that the engine takes to be shown.
     pub fn edits_history(&self) -> bool {
-        matches!(self, Effect::SetFragment(_) | Effect::NextEntry)
+        matches!(self, Effect::SetFragment(_) | Effect::OutdateFragment | Effect::NextEntry)
     }
 }

@@ -1,8 +1,10 @@
 //! The keys of the browser's storage. `web/js/build.mjs` gives them to the script in `index.html`,
 //! as `KEYS`.
 
-/// Where the reader's own scripts are kept. Another form of them gets another key, so that an older
-/// page that is still open never spoils it.
+/// Each of the reader's own scripts is kept under this and its id. Another form of them gets other
+/// keys, so that an older page that is still open never spoils them.
+pub const SCRIPT_PREFIX: &str = "highwater.scripts.2.";
+/// Where earlier releases kept all scripts. Each stays there until it is opened or changed.
 pub const SCRIPTS: &str = "highwater.scripts.1";
 /// Where a text is kept that the engine hasn't read yet. Earlier versions kept their script there.
 pub const SCRIPT: &str = "highwater.script";

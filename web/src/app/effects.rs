@@ -5,14 +5,20 @@ use crate::browser::{
 };
 use crate::components::editor::Port;
 use crate::i18n::Lang;
-use crate::library::{Change, Library};
-use crate::msg::{Effect, Learn, Msg, Own, Saved, Share, Theme};
+use crate::library::{Change, ScriptId};
+use crate::msg::{Effect, Learn, Msg, Overlay, Own, Saved, Share, Theme};
 use crate::shared::Shared;
 use crate::store::Store;
 use crate::view::{Appearance, Query, View};
 use crate::wire::{Request, Response};
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::Callback;
+
+thread_local! {
+    /// Whether the browser has ever refused to store the reader's work.
+    static HAS_REFUSED: Cell<bool> = const { Cell::new(false) };
+}
 
 /// What the engine can ask of the browser.
 #[derive(Clone)]
@@ -63,15 +69,16 @@ impl Browser {
                 let saved = picture::save_if_made(single::page(&scenario).await, &name);
                 on.emit(Msg::Saved(Share::Page, saved));
             }),
-            Effect::Store(change) => {
-                if !self::store(change) {
-                    on.emit(Msg::Own(Own::NotStored));
-                }
-            }
+            Effect::Store(change) => self.keep(change),
+            Effect::SaveScript(text, name) => save_script(text, &name, &on),
             Effect::SaveChoice(key, value) if value.is_empty() => storage::forget(&key),
+            Effect::SaveChoice(key, value) if key == storage::LESSONS => {
+                self.tell_if_stored(None, storage::save(&key, &value));
+            }
             Effect::SaveChoice(key, value) => {
                 storage::save(&key, &value);
             }
+            Effect::OutdateFragment => address::outdate(),
             Effect::SetFragment(fragment) => address::replace_fragment(&fragment),
             Effect::NextEntry => address::next_entry(),
             Effect::Title(title) => document().set_title(&title),
@@ -88,6 +95,22 @@ impl Browser {
             Effect::LoadTexts(lang, then) => load_texts(self.store.clone(), lang, move |loaded| {
                 Some(if loaded { then } else { Msg::NoTexts(lang) })
             }),
+        }
+    }
+
+    fn keep(&self, change: Change) {
+        let (id, is_name) = (change.id(), matches!(change, Change::Rename(..)));
+        // A name can be stored while the last text isn't.
+        if let Some(is_stored) = storage::store(change).filter(|is_stored| !(*is_stored && is_name))
+        {
+            self.tell_if_stored(Some(id), is_stored);
+        }
+    }
+
+    fn tell_if_stored(&self, id: Option<ScriptId>, is_stored: bool) {
+        if !is_stored || HAS_REFUSED.get() {
+            HAS_REFUSED.set(true);
+            self.on.emit(Msg::Own(Own::Stored(id, is_stored)));
         }
     }
 
@@ -146,17 +169,13 @@ fn dress(Appearance { lang, theme, shortcuts, .. }: Appearance) {
     dom::set_root(dom::SHORTCUTS, (!shortcuts).then_some(""));
 }
 
-/// Changes the stored scripts, which another page may have changed since. False if the browser
-/// stores nothing.
-pub fn store(change: Change) -> bool {
-    let mut library = Library::read(&storage::load(storage::SCRIPTS).unwrap_or_default());
-    library.apply(change);
-    let stored = storage::save(storage::SCRIPTS, &library.to_string());
-    if stored {
-        // What it held was taken over when the page opened.
-        storage::forget(storage::SCRIPT);
+/// Where the page may not save files, it shows the script to be copied by hand.
+fn save_script(text: String, name: &str, on: &Callback<Msg>) {
+    let encoded = String::from(js_sys::encode_uri_component(&text));
+    // With a type of text, browsers would add `.txt` to the name.
+    if !picture::save(&format!("data:application/octet-stream,{encoded}"), name) {
+        on.emit(Msg::Open(Some(Overlay::Copy(Share::Page, text))));
     }
-    stored
 }
 
 fn copy(text: String, on: Callback<Msg>) {

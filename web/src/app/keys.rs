@@ -1,7 +1,9 @@
 //! Keys that work anywhere on the page, and changes of the address.
 
 use crate::browser::{address, dom, storage, window};
+use crate::library::Change;
 use crate::msg::{Learn, Msg, Overlay, Own, Step, Tab, WindowChange};
+use highwater_web_messages::shelf;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
 use web_sys::{Event, KeyboardEvent, StorageEvent};
@@ -57,11 +59,22 @@ pub fn listen(on: &Callback<Msg>) {
     hear("storage", move |event: Event| {
         // Another page of this browser has written.
         let event: StorageEvent = event.unchecked_into();
-        let stored = || event.new_value().unwrap_or_default();
-        match event.key().as_deref() {
-            Some(storage::SCRIPTS) => to.emit(Msg::Own(Own::Stored(stored()))),
-            Some(storage::LESSONS) => to.emit(Msg::Learn(Learn::Stored(stored()))),
-            _ => {}
+        let (key, value) = (event.key().unwrap_or_default(), event.new_value());
+        if key == storage::LESSONS {
+            to.emit(Msg::Learn(Learn::Stored(value.unwrap_or_default())));
+        } else if let Some(change) = shelf::change_of(&key, value.as_deref()) {
+            to.emit(Msg::Own(Own::Changed(vec![change])));
+        }
+    });
+    let to = on.clone();
+    hear("pageshow", move |event: Event| {
+        // A page that comes back from the browser's history has heard of no change meanwhile.
+        if js_sys::Reflect::get(&event, &"persisted".into()).is_ok_and(|it| it.is_truthy()) {
+            let scripts = storage::library();
+            let changes = scripts.scripts().iter().rev().cloned().map(Change::Keep);
+            to.emit(Msg::Own(Own::Changed(changes.collect())));
+            let lessons = storage::load(storage::LESSONS);
+            lessons.into_iter().for_each(|it| to.emit(Msg::Learn(Learn::Stored(it))));
         }
     });
 }

@@ -118,7 +118,7 @@ impl Layout<'_> {
                             opener={format!("[data-setting='{place}']")} />
                     </div>
                 }
-                { note_bar(ui, page.note.as_ref(), x) }
+                { note_bar(ui, page, x) }
                 <Dialogs overlay={page.overlay.clone()}
                     shortcuts={page.appearance.shortcuts} />
             </>

@@ -14,6 +14,11 @@ fn target<T: JsCast>(event: &Event) -> Option<T> {
     event.target()?.dyn_into().ok()
 }
 
+/// Whether the event at hand is the second half of a double click.
+pub fn is_repeated_click() -> bool {
+    super::window().event().dyn_ref::<MouseEvent>().is_some_and(|click| click.detail() > 1)
+}
+
 /// The value of the field or list that an event comes from.
 pub fn value(event: &Event) -> String {
     target::<HtmlInputElement>(event)

@@ -7,9 +7,9 @@ use super::legend::LegendDialog;
 use super::prose;
 use crate::browser::{clock, document, dom};
 use crate::i18n::Texts;
-use crate::msg::{Learn, Msg, Overlay, Share};
+use crate::msg::{Learn, Msg, Overlay, Own, Share};
 use crate::store::{Ui, use_ui};
-use crate::view::{Icon, Note};
+use crate::view::{Icon, Page};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -141,6 +141,7 @@ fn text_to_copy(form: Share, text: &str, x: &'static Texts) -> Html {
     let (words, rows) = match form {
         Share::Html | Share::Mdx => (x.embed_by_hand, "8"),
         Share::Markdown => (x.markdown_by_hand, "4"),
+        Share::Page => (x.file_by_hand, "8"),
         _ => (x.link_by_hand, "3"),
     };
     html! {
@@ -165,10 +166,10 @@ fn picture_to_save(address: &str, x: &'static Texts) -> Html {
 }
 
 /// A short note; read out by screen readers when it comes.
-pub fn note_bar(ui: &Ui, note: Option<&Note>, x: &'static Texts) -> Html {
+pub fn note_bar(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     let (undo, way_out) = (ui.say(Msg::Undo), ui.say(Msg::TakeWayOut));
     let next = ui.say(Msg::Learn(Learn::Next));
-    let note = note.map(|note| {
+    let note = page.note.as_ref().map(|note| {
         if note.is_echo {
             return html! { <p class="visually-hidden" data-testid="note">{ &note.text }</p> };
         }
@@ -193,5 +194,22 @@ pub fn note_bar(ui: &Ui, note: Option<&Note>, x: &'static Texts) -> Html {
             </div>
         }
     });
-    html! { <div class="notes" role="status">{ for note }</div> }
+    let unstored = page.unstored.as_ref().map(|words| unstored(ui, words, x));
+    html! { <div class="notes" role="status">{ for unstored }{ for note }</div> }
+}
+
+/// It stays until the work is stored, or the reader has answered.
+fn unstored(ui: &Ui, words: &str, x: &'static Texts) -> Html {
+    let settle = |as_file| ui.say(Msg::Own(Own::Settle(as_file)));
+    html! {
+        <div class="note unstored" data-testid="unstored">
+            <span>{ words }</span>
+            <button class="way-out" onclick={settle(true)} data-testid="save-script">
+                { x.save_script }
+            </button>
+            <button class="icon" onclick={settle(false)} aria-label={x.close}>
+                { icon(Icon::Close) }
+            </button>
+        </div>
+    }
 }

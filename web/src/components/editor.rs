@@ -96,7 +96,7 @@ impl Port {
         }
     }
 
-    /// Has undo lead back through these texts, the oldest first.
+    /// Has undo lead back through these texts only, the oldest first.
     pub fn set_history(&self, earlier: &[String]) {
         self.with(|editor| editor.set_history(&strings(earlier)));
     }

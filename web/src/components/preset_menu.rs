@@ -6,9 +6,9 @@ use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Learn, Msg, Overlay, Own};
 use crate::store::{Ui, use_popup, use_ui, use_view};
-use crate::view::{self, Example, Query, Scripts, View};
+use crate::view::{Example, Query, View};
 use crate::workspace;
-use own::{Deleted, OwnRow};
+use own::OwnScripts;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -117,7 +117,7 @@ fn List(props: &ListProps) -> Html {
                 <h2>{ x.lessons }</h2>
                 <ul>{ for scripts.lessons.iter().map(|lesson| lesson_item(&ui, lesson)) }</ul>
             }
-            { own_scripts(&list, scripts, found, x) }
+            <OwnScripts view={view.clone()} list={list.clone()} {found} />
             { examples }
             if scripts.examples.is_empty() && scripts.lessons.is_empty() {
                 <p class="muted" role="status">{ x.no_example }</p>
@@ -202,24 +202,6 @@ fn key(event: &KeyboardEvent, list: &NodeRef, field: &NodeRef, choose_first: &Ca
         // What is typed on a button goes into the field.
         dom::focus_on(field.cast());
     }
-}
-
-/// The reader's own scripts.
-fn own_scripts(list: &NodeRef, scripts: &Scripts, found: bool, x: &'static Texts) -> Html {
-    let row = |script: &view::Own| {
-        let (key, script) = (format!("{:?}", script.id), script.clone());
-        html! { <OwnRow {key} {script} list={list.clone()} {found} /> }
-    };
-    let mut rows: Vec<Html> = scripts.own.iter().map(row).collect();
-    if let Some((place, script)) = &scripts.deleted {
-        let (name, key) = (script.title.clone(), format!("deleted {:?}", script.id));
-        let row = html! { <Deleted {key} {name} list={list.clone()} /> };
-        rows.insert((*place).min(rows.len()), row);
-    }
-    if rows.is_empty() {
-        return Html::default();
-    }
-    html! { <><h2>{ x.own_scripts }</h2><ul class="own">{ for rows }</ul></> }
 }
 
 fn item(ui: &Ui, example: &Example, found: bool) -> Html {

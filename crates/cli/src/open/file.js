@@ -1,131 +1,111 @@
-// `highwater open` puts this before the page. The page keeps the reader's scripts in the browser's
-// storage, a line a script (web/messages/src/library.rs). Here, the file is one of them, and the first:
-// what the page stores for it goes into the file.
+// `highwater open` puts this before the page, which reaches its file through `highwaterFile`
+// (web/src/browser/file.rs).
 {
-  const KEY = "highwater.scripts.1";
-  /** Between two looks at the file, in milliseconds. */
-  const PAUSE = 1000;
-  const LETTERS = { "\n": "n", "\t": "t", "\r": "r" };
+  /** Between two looks at the file, and until the tool counts as not answering, in milliseconds. */
+  const [PAUSE, PATIENCE] = [1000, 15_000];
   const opened = OPENED;
-  const browser = localStorage;
-  const escape = (text) => text.replace(/[\\\n\t\r]/g, (c) => `\\${LETTERS[c] ?? c}`);
-  const unescape = (text) =>
-    text.replace(/\\(.)/g, (_, letter) => ({ n: "\n", t: "\t", r: "\r" })[letter] ?? letter);
 
-  /** Where the tool takes the file; nothing once saving has failed. */
+  const file = {
+    page: crypto.getRandomValues(new Uint32Array(1))[0],
+    name: opened.name,
+    /** The script as the page has it. */
+    text: opened.text,
+    /** The page sets this. It hears "saved", "failed", "copied" to another name, or "changed" by another program. */
+    tell() {},
+    keep(text) {
+      file.text = text;
+      if (text !== offered) offered = undefined;
+      inTurn(save);
+    },
+  };
+  window.highwaterFile = file;
+
+  /** Where the tool takes the file. */
   let { address } = opened;
   /** The text of the file that the reader's script was made from. */
-  let text;
+  let base = opened.text;
   /** What another program has written, until the editor is seen to show it. */
   let offered;
   /** The last text that was sent, and the number of that request. */
   let sent = { sequence: 0 };
   /** Whether the tool has stopped answering. */
   let isGone = false;
-  /** The file as the page has it: id, example, name and text. The number 0 marks a file. */
-  const page = crypto.getRandomValues(new Uint32Array(1))[0];
-  const fields = [`${page.toString(16)}.0`, "", escape(opened.name), escape(opened.text)];
-  const script = () => unescape(fields[3]);
-  const stored = () => browser.getItem(KEY) ?? "";
-  const all = () => `${fields.join("\t")}\n${stored()}`;
-  const ownLine = new RegExp(`^${page.toString(16)}\\.0\t.*`, "m");
-  const withoutSecrets = (value) => value.replace(ownLine, () => [...fields.slice(0, 3), escape(highwaterStart.masked(script()))].join("\t"));
-  const whole = () => (address ? all() : stored().replace(ownLine, () => fields.join("\t")));
-  const digest = (value) => String([...value].reduce((sum, c) => (Math.imul(sum, 31) + c.codePointAt(0)) | 0, value.length));
 
-  /** Notes what the file holds. A reload in this tab then finds it again. */
-  function know(now) {
-    text = now;
-    sessionStorage.setItem(KEY, digest(now));
+  /** Notes for a reload which text the page's address goes with. Returns whether that was noted before. */
+  function note(text) {
+    const digest = String([...text].reduce((sum, c) => (Math.imul(sum, 31) + c.codePointAt(0)) | 0, text.length));
+    try {
+      const before = sessionStorage.getItem("highwater.file");
+      sessionStorage.setItem("highwater.file", digest);
+      return before === digest;
+    } catch {
+      return false;
+    }
   }
 
   // The page's address has the script too, but not what another program has written since.
-  if (sessionStorage.getItem(KEY) !== digest(opened.text)) {
-    history.replaceState(null, "", location.pathname + location.search);
-  }
-  know(opened.text);
-
-  const storage = {
-    getItem: (key) => (key === KEY ? whole() : browser.getItem(key)),
-    removeItem: (key) => browser.removeItem(key),
-    setItem(key, value) {
-      if (key !== KEY) return browser.setItem(key, value);
-      const lines = value.split("\n").filter(Boolean);
-      const own = lines.find((line) => line.startsWith(`${fields[0]}\t`));
-      if (own) fields.splice(0, 4, ...own.split("\t"));
-      if (!address) return browser.setItem(KEY, withoutSecrets(value));
-      if (own) {
-        if (script() !== offered) offered = undefined;
-        inTurn(save);
-      }
-      const others = lines.filter((line) => line !== own).map((line) => `${line}\n`).join("");
-      if (others !== stored()) browser.setItem(KEY, others);
-    },
-  };
-  Object.defineProperty(window, "localStorage", { value: storage });
+  if (!note(base)) history.replaceState(null, "", location.pathname + location.search);
 
   // One request at a time: each must know what the one before it left in the file.
   let last = Promise.resolve();
   const inTurn = (act) => (last = last.then(act, act));
+  const ask = (options) => fetch(address, { ...options, signal: AbortSignal.timeout(PATIENCE) });
 
   // The page doesn't show another program's text if the reader has typed meanwhile. Their script
   // then still comes from the old text, and saving it makes a copy.
   function settle() {
     if (offered === undefined || document.querySelector(".editor textarea")?.value !== offered) return;
-    know(offered);
+    note((base = offered));
     offered = undefined;
   }
   for (const type of ["beforeinput", "keydown", "pointerdown", "click", "change", "input", "paste", "drop"]) {
     addEventListener(type, settle, true);
   }
 
-  const isUnsaved = () => address && script() !== text && script() !== offered;
+  const isUnsaved = () => file.text !== base && file.text !== offered;
   const request = (sequence) =>
-    JSON.stringify({ lang: document.documentElement.lang, page, sequence, base: text, text: script() });
+    JSON.stringify({ lang: document.documentElement.lang, page: file.page, sequence, base, text: file.text });
   /** Browsers finish requests after the page has gone, up to 64 kB for all of them together. */
   const outlivesPage = (body) => new Blob([body]).size < 30_000;
 
   // There is no time to wait for other requests when the page goes.
   function leave() {
     dispatchEvent(new Event("highwater-keep"));
-    const isOnItsWay = sent.isOpen && sent.text === script();
-    if (isGone && isUnsaved()) browser.setItem(KEY, withoutSecrets(all()));
+    const isOnItsWay = sent.isOpen && sent.text === file.text;
+    if (isGone && isUnsaved()) file.tell("failed");
     else if (!isOnItsWay) save();
   }
   addEventListener("pagehide", leave);
   addEventListener("visibilitychange", () => document.hidden && leave());
   addEventListener("beforeunload", (event) => {
     leave();
-    if (isUnsaved() && !isGone && !outlivesPage(request(0))) event.preventDefault();
+    if (isUnsaved() && (isGone || !outlivesPage(request(0)))) event.preventDefault();
   });
 
   async function save() {
-    const wanted = script();
+    const wanted = file.text;
     // A reader who undoes what is still on its way needs the old text saved again.
-    if (!address || !(isUnsaved() || (sent.isOpen && sent.text !== wanted))) return;
+    if (!isUnsaved() && !(sent.isOpen && sent.text !== wanted)) return sent.isOpen || file.tell("saved");
     const own = (sent = { sequence: sent.sequence + 1, text: wanted, isOpen: true });
     const body = request(own.sequence);
-    try {
-      const answer = await fetch(address, { method: "PUT", body, keepalive: outlivesPage(body) });
-      own.isOpen = false;
-      if (!answer.ok) throw new Error(answer.status);
-      const saved = await answer.json();
-      if (own === sent) know(wanted);
-      if (!saved.message) return;
-      address = saved.address;
-      fields[2] = escape(saved.name);
-      tell(saved.message);
-    } catch {
-      // From now on, the browser keeps the script with the others.
-      address = undefined;
-      browser.setItem(KEY, withoutSecrets(all()));
-      tell(opened.lost[document.documentElement.lang]);
+    // If saving fails, a reload shows what the file has.
+    note(wanted);
+    const answer = await ask({ method: "PUT", body, keepalive: outlivesPage(body) }).catch(() => {});
+    const saved = answer?.ok && (await answer.json().catch(() => {}));
+    own.isOpen = !answer;
+    if (saved?.message) {
+      ({ address, name: file.name } = saved);
+      file.tell("copied");
+      say(saved.message);
     }
-    announce();
+    if (own !== sent) return;
+    if (saved) base = wanted;
+    file.tell(saved ? "saved" : "failed");
+    if (saved && isGone) watch();
   }
 
   /** Shows a sentence until the reader has read it. */
-  function tell(sentence) {
+  function say(sentence) {
     const notes = document.createElement("div");
     notes.className = "notes";
     notes.role = "alert";
@@ -135,32 +115,25 @@
     document.body.append(notes);
   }
 
-  /** Tells the page that its scripts have changed, as another page of this browser would. */
-  function announce() {
-    const newValue = storage.getItem(KEY);
-    dispatchEvent(new StorageEvent("storage", { key: KEY, newValue }));
-  }
-
-  // Other pages don't know of the file.
-  addEventListener("storage", (event) => {
-    if (!event.isTrusted || event.key !== KEY) return;
-    event.stopImmediatePropagation();
-    announce();
-  });
-
   /** Shows what another program has written into the file. */
   async function look() {
     settle();
-    if (document.hidden || !address || isUnsaved()) return;
+    if (document.hidden || isUnsaved()) return;
     const { sequence } = sent;
-    const answer = await fetch(address);
+    const answer = await ask();
+    // Another call of the tool has taken the port.
+    if (answer.status === 404) throw new Error("the tool is gone");
     const now = await answer.text();
     // A program that writes a file may empty it first.
-    if (!answer.ok || !now || now === script() || isUnsaved() || sequence !== sent.sequence) return;
-    fields[3] = escape(now);
-    offered = now;
-    announce();
+    if (!answer.ok || !now || now === file.text || isUnsaved() || sequence !== sent.sequence) return;
+    file.text = offered = now;
+    file.tell("changed");
   }
-  const watch = () => inTurn(look).then(() => setTimeout(watch, PAUSE), () => (isGone = true));
+
+  async function watch() {
+    isGone = false;
+    await inTurn(look).catch((error) => (isGone = error.name !== "TimeoutError"));
+    if (!isGone) setTimeout(watch, PAUSE);
+  }
   addEventListener("load", watch);
 }

@@ -4,6 +4,7 @@ use super::script_file::{Saved, ScriptFile};
 use crate::failure::Failure;
 use crate::files::{self, WriteError};
 use crate::terminal;
+use highwater_scenario::text::FILE_MAX;
 use highwater_words::{Lang, texts};
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
@@ -65,6 +66,10 @@ impl Files {
         let (mut index, mut message) = (last.map_or(index, |last| last.file), String::new());
         if last.is_none_or(|last| last.sequence < save.sequence) {
             let file = &self.all[index];
+            if save.text.len() > FILE_MAX {
+                let help = format!("shorten the script to {} MB", FILE_MAX >> 20);
+                return Err(Failure::new(format!("{} isn't saved: too long", file.name()), help));
+            }
             let bases = [&*save.base, last.map_or(&*save.base, |last| &*last.text)];
             let saved = file.save(&bases, &save.text).map_err(|error| error.about(file.path()))?;
             if let Saved::Beside(copy, reason) = saved {

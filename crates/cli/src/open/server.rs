@@ -5,22 +5,24 @@ use super::script_file::ScriptFile;
 use crate::failure::Failure;
 use axum::Router;
 use axum::body::Bytes;
+use axum::extract::rejection::BytesRejection;
 use axum::extract::{DefaultBodyLimit, State};
 use axum::http::{HeaderMap, Method, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use highwater_live::local::{self, TEXT, is_same_origin, reply};
 use highwater_scenario::link;
 use highwater_scenario::text::FILE_MAX;
-use highwater_words::{Lang, texts};
+use highwater_words::Lang;
 use include_dir::Dir;
 use serde_json::json;
-use std::collections::BTreeMap;
 use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
 const INDEX: &str = "index.html";
+/// A request to save holds two texts, and JSON writes a line end as two bytes.
+const BODY_MAX: usize = 5 * FILE_MAX;
 
 pub struct Server {
     listener: TcpListener,
@@ -54,7 +56,7 @@ impl Server {
 
     /// Serves until the program ends. It has one thread, so two saves never overlap.
     pub fn run(self) -> io::Result<()> {
-        let router = Router::new().fallback(handle).layer(DefaultBodyLimit::max(FILE_MAX));
+        let router = Router::new().fallback(handle).layer(DefaultBodyLimit::max(BODY_MAX));
         let router = router.with_state(Arc::new(Mutex::new(self.site)));
         self.listener.set_nonblocking(true)?;
         tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(async {
@@ -66,7 +68,7 @@ impl Server {
 async fn handle(
     State(site): State<Arc<Mutex<Site>>>,
     (method, uri, headers): (Method, Uri, HeaderMap),
-    body: Bytes,
+    body: Result<Bytes, BytesRejection>,
 ) -> Response {
     let mut site = site.lock().expect("no request panics");
     let Some(path) = uri.path().strip_prefix(&site.root) else {
@@ -76,7 +78,7 @@ async fn handle(
     if !is_same_origin(&headers) {
         return StatusCode::FORBIDDEN.into_response();
     }
-    site.answer(&method, path, &body).unwrap_or_else(|failure| {
+    site.answer(&method, path, body.as_deref().ok()).unwrap_or_else(|failure| {
         // A page that is closing can't show it. Reads are repeated every second.
         if method == Method::PUT {
             failure.report();
@@ -86,17 +88,23 @@ async fn handle(
 }
 
 impl Site {
-    fn answer(&mut self, method: &Method, path: &str, body: &[u8]) -> Result<Response, Failure> {
+    /// There is no `body` if it was too long, or didn't arrive whole.
+    fn answer(
+        &mut self,
+        method: &Method,
+        path: &str,
+        body: Option<&[u8]>,
+    ) -> Result<Response, Failure> {
         let index = path.strip_prefix("file/").and_then(|index| index.parse::<usize>().ok());
         let file = index.and_then(|index| Some((index, self.files.get(index)?)));
         Ok(match (method, file) {
             (&Method::GET, Some((_, file))) => reply(TEXT, read(file)?),
-            (&Method::PUT, Some((index, _))) => match serde_json::from_slice::<Save>(body) {
-                Ok(save) => {
-                    reply("application/json", json!(self.files.save(index, save)?).to_string())
-                }
-                Err(error) => (StatusCode::BAD_REQUEST, error.to_string()).into_response(),
-            },
+            (&Method::PUT, Some((index, file))) => {
+                let save = body.and_then(|body| serde_json::from_slice::<Save>(body).ok());
+                let why = "the page's request is too long or damaged";
+                let save = save.ok_or_else(|| format!("{} isn't saved: {why}", file.name()))?;
+                reply("application/json", json!(self.files.save(index, save)?).to_string())
+            }
             (&Method::GET, None) if path.is_empty() => reply(kind(Path::new(INDEX)), self.index()?),
             (&Method::GET, None) => match self.page.get_file(path) {
                 Some(file) => reply(kind(file.path()), file.contents()),
@@ -123,11 +131,7 @@ fn read(file: &ScriptFile) -> Result<String, Failure> {
 
 /// The script that connects the page with a file.
 fn connection((index, file): (usize, &ScriptFile)) -> Result<String, Failure> {
-    let name = file.name();
-    let lost = |(lang, tag): &(Lang, &'static str)| (*tag, texts(*lang).open.not_saved(&name));
-    let lost: BTreeMap<_, _> = Lang::ALL.iter().map(lost).collect();
-    let text = read(file)?;
-    let opened = json!({ "address": address(index), "name": name, "text": text, "lost": lost });
+    let opened = json!({ "address": address(index), "name": file.name(), "text": read(file)? });
     // `<` could end the script element.
     let opened = opened.to_string().replace('<', "\\u003c");
     let script = include_str!("file.js").replacen("OPENED", &opened, 1);
@@ -195,6 +199,25 @@ mod tests {
         assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
         assert_eq!(std::fs::read_to_string(&file).expect("it was written"), "run 1s\n");
         std::fs::remove_file(&file).expect("it was made here");
+    }
+
+    /// What is saved can be opened again, so a longer text is refused.
+    #[test]
+    fn a_file_is_saved_up_to_the_limit_of_files() {
+        let folder = tempfile::tempdir().expect("there is room for temporary files");
+        let file = folder.path().join("long.hw");
+        let (port, root) = serve(&file);
+        let longest = "#".repeat(FILE_MAX);
+        let save = |sequence: u32, base: &str, text: &str| {
+            let body = format!(
+                r#"{{"lang":"en","page":1,"sequence":{sequence},"base":"{base}","text":"{text}"}}"#
+            );
+            ask(port, &format!("PUT {root}file/0"), "Host: localhost", &body)
+        };
+        assert!(save(1, "", &longest).starts_with("HTTP/1.1 200"));
+        let refused = save(2, &longest, &format!("{longest}#"));
+        assert!(refused.starts_with("HTTP/1.1 500") && refused.contains("long.hw isn't saved"));
+        assert_eq!(std::fs::metadata(&file).expect("it was written").len(), FILE_MAX as u64);
     }
 
     /// No text of a script can end the element that holds it.

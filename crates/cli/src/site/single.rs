@@ -6,7 +6,6 @@
 
 use super::folder::{checksum, read};
 use crate::failure::Failure;
-use crate::open::TEXT_MAX;
 use crate::source::{self, Source};
 use crate::{Answer, files, import, page, progress, terminal};
 use highwater_lesson::{is_lesson, play};
@@ -17,6 +16,8 @@ use std::io::Write;
 use std::path::Path;
 
 const TEMPLATE: &str = "single.txt";
+/// The longest script of a saved page, in bytes (web/engine/src/state/single.rs).
+const TEXT_MAX: usize = 200_000;
 /// The start of the element that holds the script.
 const PLACE: &str = "<pre id=\"scenario\"";
 const STAMP: &str = "<!-- Written by `highwater site`, checksum ";

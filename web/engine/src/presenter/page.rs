@@ -20,6 +20,7 @@ impl State {
             is_told: self.tour.is_told,
             overlay: self.overlay.clone(),
             note: self.note.clone(),
+            unstored: self.unstored_notice(),
             settings: self.settings.is_some(),
             looked_up: self.looked_up.clone(),
             refused: self.refused.clone(),

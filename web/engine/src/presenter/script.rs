@@ -56,22 +56,28 @@ impl State {
                 (title_of(script, self.lang), engine::gist(&script.text, self.lang));
             // Scripts without a name are told apart by what happens in them.
             let alike = title == gist || script.name.is_empty() && !script.example.is_empty();
-            let gist = if alike { engine::plot(&script.text) } else { gist };
+            let gist = match script.id.is_file() {
+                true => script.name.clone(),
+                false if alike => engine::plot(&script.text),
+                false => gist,
+            };
             Own { id: script.id, title, gist }
         };
         let matches = |script: &&OwnScript| {
-            let title = title_of(script, self.lang);
-            engine::matches(words, &format!("{title}\n{}", script.text))
+            let has = |title: &str| engine::matches(words, &format!("{title}\n{}", script.text));
+            has(&script.name) || has(&title_of(script, self.lang))
         };
         let together = !words.trim().is_empty();
         let all =
             if together && self.lessons.place.is_none() { &self.lessons.all[..] } else { &[] };
         let lessons = engine::find_lessons(words, all, self.lang).into_iter().take(LESSONS_MOST);
-        let deleted = self.deleted.as_ref().filter(|_| words.is_empty());
+        let deleted = self.deleted.as_ref().filter(|(_, script)| matches(&script));
+        let found_before =
+            |place| self.library.scripts().iter().take(place).filter(matches).count();
         View::Scripts(Scripts {
             words: words.to_owned(),
             own: self.library.scripts().iter().filter(matches).map(own).collect(),
-            deleted: deleted.map(|(place, script)| (*place, own(script))),
+            deleted: deleted.map(|(place, script)| (found_before(*place), own(script))),
             lessons: lessons.map(|number| (number, all[number].title.clone().into())).collect(),
             examples: self.examples(words),
             original: self.preset.filter(|_| self.edited && !together).map(|it| it.id.into()),

@@ -1,9 +1,10 @@
 //! The title and the note that a sender writes in the menu "Share". They go into the script as one
-//! step when the menu closes, however it closes.
+//! step when the menu closes, however it closes. They are stored with every key.
 
 use super::State;
+use crate::AttrValue;
 use crate::engine;
-use crate::msg::{Field, Own};
+use crate::msg::{Effect, Field, Own};
 use crate::view::{Sharing, View};
 use highwater_explain::tour::reading;
 use highwater_protocol::Time;
@@ -21,6 +22,33 @@ impl State {
             Field::Title => self.draft.title = Some(text),
             Field::Note => self.draft.note = Some((self.time_of_note(), text)),
         }
+        // The name in the list of scripts would hide the title.
+        let named = self.own_id().filter(|_| field == Field::Title && self.given_name().is_some());
+        if let Some(id) = named {
+            self.own(Own::Rename(id, String::new()));
+        }
+        self.read_now();
+        if !self.embed {
+            self.changed = self.drafted();
+            self.follow(&self.changed.clone());
+            self.keep();
+            self.effects.push(Effect::OutdateFragment);
+        }
+    }
+
+    pub(super) fn is_drafting(&self) -> bool {
+        self.draft.title.is_some() || self.draft.note.is_some()
+    }
+
+    /// The script as it will be when the menu closes.
+    pub(super) fn drafted(&self) -> AttrValue {
+        let text = self.noted().map_or_else(|| self.text.clone(), AttrValue::from);
+        self.draft.title.as_ref().map(|title| title::set(&text, title).into()).unwrap_or(text)
+    }
+
+    fn noted(&self) -> Option<String> {
+        let ((time, words), plan) = self.draft.note.as_ref().zip(self.script.plan())?;
+        Some(notes::set(&self.text, plan, *time, words))
     }
 
     /// The instant shown. A click on the charts has more digits than anybody means, so it is
@@ -50,33 +78,24 @@ impl State {
     }
 
     pub(super) fn write_draft(&mut self) {
-        let Draft { title, note } = std::mem::take(&mut self.draft);
-        if title.is_none() && note.is_none() {
+        if !self.is_drafting() {
             return;
         }
         self.read_now();
-        let (x, mut text) = (self.texts(), self.text.to_string());
-        let mut said = None;
-        if let Some(((time, words), plan)) = note.as_ref().zip(self.script.plan()) {
-            text = notes::set(&text, plan, *time, words);
-            let at = reading(*time);
+        let (text, is_noted) = (self.drafted(), self.noted().is_some_and(|it| *it != *self.text));
+        let note = std::mem::take(&mut self.draft).note.filter(|_| is_noted);
+        self.remember_soon();
+        let edit = engine::edit_between(&self.text, &text, String::new());
+        let is_written = text != self.text && self.change(edit);
+        if !is_written && !self.embed {
+            // What was stored ahead of the script goes again.
+            self.follow_back(&self.text.clone());
+        }
+        if let Some((time, words)) = note.filter(|_| is_written) {
+            let (x, at) = (self.texts(), reading(time));
             let is_removed = words.trim().is_empty();
-            let words = if is_removed { x.note_removed(&at) } else { x.note_written(&at) };
-            said = Some((*time, words)).filter(|_| text != *self.text);
-        }
-        if let Some(title) = &title {
-            text = title::set(&text, title);
-            // The name in the list of scripts would hide the title.
-            if let Some(id) = self.own_id().filter(|_| self.given_name().is_some()) {
-                self.own(Own::Rename(id, String::new()));
-            }
-        }
-        if text != *self.text
-            && self.change(engine::edit_between(&self.text, &text, String::new()))
-            && let Some((time, words)) = said
-        {
             self.seek(time);
-            self.say(words, true);
+            self.say(if is_removed { x.note_removed(&at) } else { x.note_written(&at) }, true);
         }
     }
 

@@ -92,6 +92,10 @@ impl State {
             engine::insert_action(&Script::read(&text), time, action)
         });
         let edit = engine::edit_between(&self.text, &new, line_of(&new, line));
+        // Only records can be sent twice at one instant.
+        if line > 1 && edit.line == line_of(&new, line - 1) && !actions.starts_with("produce ") {
+            return None;
+        }
         self.echo(self.texts().line_added(&edit.line));
         self.change(edit).then(|| {
             self.time = self.time.max(time);

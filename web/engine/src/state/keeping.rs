@@ -6,9 +6,11 @@ use super::secrets::Wholes;
 use crate::AttrValue;
 use crate::engine::{self, Preset};
 use crate::i18n::Lang;
-use crate::library::{Change, Library, OwnScript, ScriptId, TEXT_MAX};
+use crate::library::{Change, OwnScript, ScriptId};
 use crate::msg::{Desk, Effect, Own, TourMove};
 use crate::shared::Shared;
+use crate::storage;
+use highwater_scenario::format;
 use highwater_scenario::link::picture;
 use highwater_scenario::secrets::mask;
 use highwater_scenario::text::Text;
@@ -38,19 +40,17 @@ pub(super) struct Keeping {
     pub(super) origin: Origin,
     /// Whether the reader has changed it since it was last kept.
     changed: bool,
-    /// Where the text became another script: undo leads back there.
+    /// In a lesson, the step that the text belongs to.
+    step: Option<(usize, usize)>,
+    /// Where an edit made another script of the text: undoing that edit leads back there.
     turns: Vec<Turn>,
-    /// Whether the reader knows that the browser does not store scripts.
-    warned: bool,
     wholes: Wholes<ScriptId>,
 }
 
 /// What a script is called: as the reader named it, or by its text.
 pub fn title_of(script: &OwnScript, lang: Lang) -> String {
-    match script.name.is_empty() {
-        true => engine::name(&script.text, engine::preset(&script.example), lang),
-        false => script.name.clone(),
-    }
+    let by_text = || engine::name(&script.text, engine::preset(&script.example), lang);
+    script.given_name().map_or_else(by_text, str::to_owned)
 }
 
 impl Keeping {
@@ -64,7 +64,7 @@ struct Turn {
     text: AttrValue,
     origin: Origin,
     preset: Option<&'static Preset>,
-    /// The script that the reader's next change began.
+    /// The copy that the reader's next change made of it.
     began: Option<ScriptId>,
 }
 
@@ -86,6 +86,7 @@ impl State {
                 let place = self.library.scripts().iter().position(|script| script.id == id);
                 self.deleted = place.map(|at| (at, self.library.scripts()[at].clone()));
                 self.change_library(Change::Delete(id));
+                self.store_again();
             }
             Own::Restore => {
                 if let Some((place, script)) = self.deleted.take() {
@@ -93,10 +94,14 @@ impl State {
                 }
             }
             Own::Import(text) if engine::is_lesson(&text) => self.bring(text, Origin::Link),
-            Own::Import(text) => self.add_own(text),
+            Own::Import(text) => {
+                self.add_own(text);
+                self.begin_history();
+            }
             Own::ImportFile(bytes) => self.import_file(&bytes),
-            Own::Stored(stored) => self.learn(Library::read(&stored)),
-            Own::NotStored => self.warn(),
+            Own::Changed(changes) => changes.into_iter().for_each(|change| self.learn(change)),
+            Own::Stored(id, is_stored) => return self.hear_if_stored(id, is_stored),
+            Own::Settle(as_file) => return self.settle_unstored(as_file),
         }
         self.rename();
     }
@@ -137,8 +142,7 @@ impl State {
 
     /// What the reader has called the script.
     pub fn given_name(&self) -> Option<&str> {
-        let id = self.own_id()?;
-        self.library.find(id).map(|script| script.name.as_str()).filter(|name| !name.is_empty())
+        self.library.find(self.own_id()?)?.given_name()
     }
 
     /// Shows what was kept under `id`, as what was worked on last.
@@ -152,11 +156,7 @@ impl State {
     /// Shows the script of a link. If one of the reader's own says the same, it is that one, in
     /// their spacing: a reload finds it again.
     pub(super) fn open_link(&mut self, text: String) {
-        let own = || self.library.scripts().iter();
-        let same = own().find(|script| engine::says_the_same(&script.text, &text));
-        // A file, or what an earlier release stored, can have passwords that its address lacks.
-        let masked = || own().find(|script| engine::says_the_same(&mask(&script.text), &text));
-        match same.or_else(masked).map(|own| own.id) {
+        match self.saved_as(&text) {
             Some(id) => self.open_own(id),
             None if engine::preset_of(&text).is_some() => self.bring(text, Origin::Example),
             None => {
@@ -167,16 +167,26 @@ impl State {
         }
     }
 
-    /// Makes a script of a stored text that isn't among them yet.
+    /// The reader's script that says the same as a text, spaces aside.
+    fn saved_as(&self, text: &str) -> Option<ScriptId> {
+        let (own, wanted) = (|| self.library.scripts().iter(), format(text));
+        let same = own().find(|script| format(&script.text) == wanted);
+        // A file, or what an earlier release stored, can have passwords that its address lacks.
+        let masked = || own().find(|script| format(&mask(&script.text)) == wanted);
+        same.or_else(masked).map(|script| script.id)
+    }
+
+    /// Makes a script of the text under [`storage::SCRIPT`], unless it is among them already.
     pub(super) fn take_over(&mut self, text: &str) {
-        let known = |script: &OwnScript| engine::says_the_same(&script.text, text);
         let example = engine::preset_of(text).or_else(|| earlier_example(text));
-        let own = !is_blank(text) && example.is_none();
-        if own && !self.library.scripts().iter().any(known) {
-            let (id, text) = (self.begin(), AttrValue::from(text.to_owned()));
-            let (name, example) = (String::new(), String::new());
-            self.change_library(Change::Keep(OwnScript { id, name, example, text }));
+        if is_blank(text) || example.is_some() || self.saved_as(text).is_some() {
+            return self
+                .effects
+                .push(Effect::SaveChoice(storage::SCRIPT.to_owned(), String::new()));
         }
+        let (id, text) = (self.next_id(), AttrValue::from(text.to_owned()));
+        let (name, example) = (String::new(), String::new());
+        self.change_library(Change::Keep(OwnScript { id, name, example, text }));
     }
 
     /// Makes `text` the script, which is not by the reader's hand, or was kept before.
@@ -193,9 +203,24 @@ impl State {
         if origin != Origin::Lesson {
             self.leave_lesson();
         }
+        let step = self.lessons.draft_key();
+        let is_same = matches!(origin, Origin::Own(_) | Origin::Lesson)
+            && (origin, step) == (self.keeping.origin, self.keeping.step);
+        self.keeping.step = step;
         self.turn(&text, origin, engine::preset_of(&text), None);
         self.clear_desk();
         self.set(text);
+        if !is_same {
+            self.begin_history();
+        }
+    }
+
+    /// Another script is open: undo doesn't lead back into the one before.
+    fn begin_history(&mut self) {
+        self.keeping.turns.clear();
+        self.undo.clear();
+        self.redo.clear();
+        self.effects.push(Effect::History(Vec::new()));
     }
 
     /// Ends the lesson, if there is one: the browser leads back to it. From now on, the reader's
@@ -206,7 +231,7 @@ impl State {
             self.effects.push(Effect::NextEntry);
             self.lessons.forget_own();
             self.lessons.version += 1;
-            self.keeping.origin = Origin::New;
+            (self.keeping.origin, self.keeping.step) = (Origin::New, None);
         }
     }
 
@@ -229,20 +254,18 @@ impl State {
 
     /// The reader changes the script to `text`. What was an example, a link's script or nothing
     /// becomes their own. Where one step takes nearly all of a script away, it stays as it was, and
-    /// another one begins; a file goes on.
+    /// another one begins. A file goes on, and so does a script that a control changes.
     pub(super) fn follow(&mut self, text: &str) {
         if self.keeping.origin == Origin::Lesson {
             return;
         }
         self.lessons.unparsed = None;
-        let goes_on = match self.keeping.origin {
-            Origin::Own(id) => id.is_file() || !starts_over(&self.text, text),
-            _ => false,
-        };
-        if !goes_on {
+        let is_edit = *self.changed == *text || !starts_over(&self.text, text);
+        if !self.own_id().is_some_and(|id| id.is_file() || is_edit) {
             self.keep();
             let id = (!is_blank(text)).then(|| self.begin());
-            self.turn(text, id.map_or(Origin::New, Origin::Own), self.preset, id);
+            let copy = id.filter(|_| is_edit && !is_blank(&self.text));
+            self.turn(text, id.map_or(Origin::New, Origin::Own), self.preset, copy);
         }
         self.keeping.changed = true;
     }
@@ -254,11 +277,11 @@ impl State {
         let begun = |turn: &&Turn| turn.began.is_some_and(|id| origin == Origin::Own(id));
         let turns = || self.keeping.turns.iter().rev().filter(here);
         let Some(turn) = turns().find(begun).or_else(|| turns().next()) else {
-            return self.follow(text);
+            return self.follow_step(text);
         };
         let (to, preset, undone) = (turn.origin, turn.preset, begun(&turn));
         match origin {
-            // Nothing is left of what the reader did.
+            // The reader has taken back the edit that made a copy.
             Origin::Own(id)
                 if undone && self.library.find(id).is_none_or(|s| s.name.is_empty()) =>
             {
@@ -271,42 +294,55 @@ impl State {
         self.keeping.changed = true;
     }
 
-    /// Another page changed the library. If it changed the script shown here, that one is its own
-    /// from now on: what the reader changes here becomes another script. If another program changed
-    /// the file shown here, the page shows it as it is now, unless the reader has changed it too:
-    /// then saving it makes a copy.
-    fn learn(&mut self, library: Library) {
-        let text = |library: &Library, id| library.find(id).map(|script| script.text.clone());
-        let shown = match self.keeping.origin {
-            Origin::Own(id) => Some((id, self.keeping.changed)),
-            // Changes in a lesson aren't changes of its file.
-            _ => self.lessons.file().map(|id| (id, false)),
-        };
-        if let Some((id, changed)) = shown
-            && let Some(new) = text(&library, id)
-            && text(&self.library, id).is_some_and(|old| old != new)
-        {
-            if id.is_file() {
-                self.library = Shared::new(library);
-                if !changed {
-                    self.bring(new.to_string(), Origin::Own(id));
-                }
-                return;
-            }
-            let other = self.begin();
-            for turn in self.keeping.turns.iter_mut().filter(|turn| turn.origin == Origin::Own(id))
-            {
-                turn.origin = Origin::Own(other);
-            }
-            self.keeping.origin = Origin::Own(other);
+    /// A step within a script never begins another one, however much it takes away.
+    fn follow_step(&mut self, text: &str) {
+        let mut turns = self.keeping.turns.iter();
+        let emptied = turns.rfind(|turn| matches!(turn.origin, Origin::Own(_)));
+        match (self.keeping.origin, emptied) {
+            (Origin::Own(_), _) => {}
+            (Origin::New, Some(turn)) => self.turn(text, turn.origin, turn.preset, None),
+            _ => self.follow(text),
         }
-        self.library = Shared::new(library);
+        self.keeping.changed = true;
     }
 
-    /// Says once that what the reader writes is not stored.
-    fn warn(&mut self) {
-        if !std::mem::replace(&mut self.keeping.warned, true) {
-            self.say(self.texts().not_stored.to_owned(), false);
+    /// Another page has changed a script. If it is the one shown here, or one that isn't stored,
+    /// what this page has of it becomes another script. If another program changed the file shown
+    /// here, the page shows it as it is now, unless the reader has changed it too: then saving it
+    /// makes a copy.
+    fn learn(&mut self, change: Change) {
+        let id = change.id();
+        let old = self.library.find(id).cloned();
+        self.apply(change);
+        let Some((old, new)) = old.zip(self.library.find(id).map(|it| it.text.clone())) else {
+            return;
+        };
+        if old.text == new {
+            return;
+        }
+        if id.is_file() {
+            let is_shown = self.own_id() == Some(id);
+            // Changes in a lesson aren't changes of its file.
+            if is_shown && !self.keeping.changed || self.lessons.file() == Some(id) {
+                self.bring(new.to_string(), Origin::Own(id));
+            }
+            return;
+        }
+        let is_own = |origin: Origin| origin == Origin::Own(id);
+        let in_history = self.keeping.turns.iter().any(|turn| is_own(turn.origin));
+        if !is_own(self.keeping.origin) && !in_history && !self.is_unstored(id) {
+            return;
+        }
+        let other = self.next_id();
+        let Keeping { origin, turns, .. } = &mut self.keeping;
+        for origin in turns.iter_mut().map(|turn| &mut turn.origin).chain([origin]) {
+            if is_own(*origin) {
+                *origin = Origin::Own(other);
+            }
+        }
+        if self.is_unstored(id) {
+            self.hear_if_stored(Some(id), true);
+            self.change_library(Change::Keep(OwnScript { id: other, ..old }));
         }
     }
 
@@ -331,34 +367,28 @@ impl State {
     /// The id of the script that the reader begins. An empty file gets it first.
     fn begin(&mut self) -> ScriptId {
         let mut own = self.library.scripts().iter();
-        if let Some(file) = own.find(|script| script.id.is_file() && is_blank(&script.text)) {
-            return file.id;
-        }
+        let file = own.find(|script| script.id.is_file() && is_blank(&script.text));
+        file.map(|file| file.id).unwrap_or_else(|| self.next_id())
+    }
+
+    fn next_id(&mut self) -> ScriptId {
         self.keeping.begun += 1;
         ScriptId { page: self.keeping.page, number: self.keeping.begun }
     }
 
-    /// Keeps the text if the reader has changed it.
+    /// Keeps the text if the reader has changed it, with what they are writing in "Share". An
+    /// emptied script keeps its name and its last text until there is another one.
     pub(super) fn keep(&mut self) {
         let Origin::Own(id) = self.keeping.origin else { return };
-        if self.embed || !std::mem::take(&mut self.keeping.changed) {
+        if self.embed || !std::mem::take(&mut self.keeping.changed) || is_blank(&self.text) {
             return;
         }
-        if is_blank(&self.text) {
-            // A file keeps its last text until there is another one.
-            if !id.is_file() {
-                self.change_library(Change::Delete(id));
-            }
-            return;
-        }
-        if self.text.len() > TEXT_MAX {
-            return self.warn();
-        }
+        let text = self.drafted();
         // A file is the reader's own, and undo can lead back to what an earlier release stored.
-        let is_stored = self.library.find(id).is_some_and(|script| script.text == self.text);
+        let is_stored = self.library.find(id).is_some_and(|script| script.text == text);
         let text = match id.is_file() || is_stored {
-            true => self.text.clone(),
-            false => self.keeping.wholes.masked(id, &self.text),
+            true => text,
+            false => self.keeping.wholes.masked(id, &text),
         };
         let script = OwnScript { text, ..self.own_script(id) };
         self.change_library(Change::Keep(script));
@@ -377,14 +407,18 @@ impl State {
     pub fn unsaved(&self) -> Option<OwnScript> {
         let Origin::Own(id) = self.keeping.origin else { return None };
         let keeps = id.is_file() || self.keeping.changed && !is_blank(&self.text);
-        (keeps && !self.embed).then(|| self.own_script(id))
+        (keeps && !self.embed && !self.is_drafting()).then(|| self.own_script(id))
     }
 
     fn change_library(&mut self, change: Change) {
-        let mut library = (*self.library).clone();
-        library.apply(change.clone());
-        self.library = Shared::new(library);
+        self.apply(change.clone());
         self.effects.push(Effect::Store(change));
+    }
+
+    fn apply(&mut self, change: Change) {
+        let mut library = (*self.library).clone();
+        library.apply(change);
+        self.library = Shared::new(library);
     }
 }
 

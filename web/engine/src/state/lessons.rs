@@ -108,7 +108,7 @@ impl Lessons {
 
     /// The key of the present step in `drafts`. An author's lesson has no number, so the title and
     /// the script of its step stand for it.
-    fn draft_key(&self) -> Option<(usize, usize)> {
+    pub(super) fn draft_key(&self) -> Option<(usize, usize)> {
         let ((lesson, number), step) = self.place.zip(self.step())?;
         let own = || fingerprint(&format!("{}\n{}", step.title, step.start())) as usize;
         Some((if self.own.is_some() { own() } else { lesson }, number))
@@ -206,7 +206,7 @@ impl State {
     }
 
     /// Whether the script is neither the start nor the solution of the step.
-    fn has_own_answer(&self) -> bool {
+    pub(super) fn has_own_answer(&self) -> bool {
         let step = self.lessons.step();
         step.is_some_and(|step| *self.text != step.start() && *self.text != step.solved())
     }

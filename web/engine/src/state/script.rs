@@ -204,7 +204,7 @@ impl State {
     pub(super) fn load_first(&mut self, opening: &super::Opening) {
         if !opening.embed {
             self.library = Shared::new(Library::read(&opening.scripts));
-            self.take_over(opening.saved.as_deref().unwrap_or_default());
+            opening.saved.iter().for_each(|text| self.take_over(text));
         }
         if !opening.fragment.trim_start_matches('#').is_empty() {
             return self.load_fragment(&opening.fragment);
@@ -435,8 +435,8 @@ impl State {
     pub(super) fn editor_came(&mut self, there: bool) {
         self.editor = there;
         if there {
-            let earlier = self.undo.drain(..).map(|text| text.to_string());
-            self.effects.push(Effect::History(earlier.collect()));
+            let earlier: Vec<_> = self.undo.drain(..).map(|text| text.to_string()).collect();
+            self.effects.extend((!earlier.is_empty()).then_some(Effect::History(earlier)));
             self.effects.extend([self.mark(), self.roles(), Effect::Now(self.line_now())]);
         }
     }

@@ -245,7 +245,8 @@ impl State {
     pub(super) fn remember(&mut self) {
         self.remembering = false;
         self.keep();
-        if self.embed {
+        // The address would lack what the reader is writing in "Share".
+        if self.embed || self.is_drafting() {
             return;
         }
         self.tell_of_secret();

@@ -3,7 +3,6 @@
 use super::State;
 use crate::engine::{self, join};
 use crate::i18n::Lang;
-use crate::library::TEXT_MAX;
 use crate::msg::{Effect, Saved, Scenario};
 use crate::text::snippet;
 use highwater_scenario::link;
@@ -11,6 +10,8 @@ use highwater_scenario::secrets::mask;
 
 /// How the address of a page on the reader's disk begins.
 pub const FILE: &str = "file:";
+/// The longest script of a saved page, in bytes.
+const TEXT_MAX: usize = 200_000;
 
 /// Links from a file lead to the public playground, if there is one.
 pub fn address_for_links(own: &str) -> String {

@@ -9,6 +9,7 @@
 mod consequences;
 mod controls;
 mod dead_ends;
+mod keeping;
 mod links;
 mod listing;
 #[cfg(not(target_arch = "wasm32"))]
@@ -337,7 +338,7 @@ impl Browser {
     }
 
     fn message(&mut self, command: &str, text: &str) -> Msg {
-        let stored = self.scripts.to_string();
+        let stored = self.scripts.clone();
         let state = &self.page().state;
         let (name, rest) = command.split_once(' ').unwrap_or((command, ""));
         match name {
@@ -355,7 +356,12 @@ impl Browser {
                 Msg::Fragment(highwater_scenario::link::encode_exact(&script).expect("a link"))
             }
             // Another page has changed the scripts that the browser keeps.
-            "stored" => Msg::Own(Own::Stored(stored)),
+            "stored" => {
+                let known = state.library.scripts().iter().map(|script| script.id);
+                let deleted = known.filter(|id| stored.find(*id).is_none()).map(Change::Delete);
+                let kept = stored.scripts().iter().rev().cloned().map(Change::Keep);
+                Msg::Own(Own::Changed(deleted.chain(kept).collect()))
+            }
             "lessons" => Msg::Learn(Learn::Loaded(LESSONS.map(Markdown::parse).into())),
             // A change from the advice, by its label.
             "try" => {
@@ -475,7 +481,7 @@ impl Browser {
                 Effect::SetText(text) => page.write(text.clone()),
                 Effect::Replace(from, to, insert) => page.write(page.edited(*from, *to, insert)),
                 Effect::Amend(from, to, insert) => page.text = page.edited(*from, *to, insert),
-                Effect::History(earlier) => page.past.clone_from(earlier),
+                Effect::History(earlier) => (page.past, page.future) = (earlier.clone(), vec![]),
                 Effect::Undo => page.step(|page| (&mut page.past, &mut page.future)),
                 Effect::Redo => page.step(|page| (&mut page.future, &mut page.past)),
                 _ => {}

@@ -10,6 +10,12 @@ function kept(key) {
   } catch {} // This throws if the browser allows no storage.
 }
 
+function hasScripts() {
+  try {
+    return Object.keys(localStorage).some((key) => key.startsWith(KEYS.SCRIPT_PREFIX));
+  } catch {}
+}
+
 /** Stores the text that `unread` returns when the page goes. Phones end a hidden page without notice. */
 export function keepAtTheEnd(unread) {
   const keep = () => {
@@ -19,13 +25,14 @@ export function keepAtTheEnd(unread) {
     } catch {}
   };
   for (const type of ["pagehide", "visibilitychange", "highwater-keep"]) addEventListener(type, keep);
+  addEventListener("beforeunload", (event) => document.querySelector(".note.unstored") && event.preventDefault());
 }
 
 const tag = [query.get("lang"), kept(KEYS.LANGUAGE), ...navigator.languages].find((tag) => /^(en|zh)/i.test(tag)) ?? "en";
 export const language = /^en/i.test(tag) ? "en" : /hant|-(tw|hk|mo)/i.test(tag) ? "zh-Hant" : "zh-Hans";
 export const isEmbed = query.has("embed");
 /** Whether the page opens with the first example as the first picture shows it. */
-export const isFirstVisit = location.hash.length <= 1 && ![KEYS.SCRIPTS, KEYS.SCRIPT].some(kept) && !isEmbed;
+export const isFirstVisit = location.hash.length <= 1 && ![KEYS.SCRIPTS, KEYS.SCRIPT].some(kept) && !hasScripts() && !window.highwaterFile && !isEmbed;
 
 const theme = query.get("theme") ?? kept(KEYS.THEME);
 if (theme === "light" || theme === "dark") dataset.theme = theme;

@@ -45,6 +45,8 @@ pub struct Page {
     pub is_told: bool,
     pub overlay: Option<Overlay>,
     pub note: Option<Note>,
+    /// Says which work isn't stored.
+    pub unstored: Option<String>,
     /// Whether the settings are open.
     pub settings: bool,
     /// The word at which the language's reference opens.

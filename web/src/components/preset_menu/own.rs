@@ -3,20 +3,74 @@
 use crate::browser::dom;
 use crate::components::icon::icon;
 use crate::msg::{Msg, Own};
+use crate::shared::Shared;
 use crate::store::use_ui;
-use crate::view::{self, Icon};
+use crate::view::{self, Icon, View};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// How many rows stand before the examples, until the reader asks for all.
+const FIRST: usize = 10;
+
 #[derive(Properties, PartialEq)]
-pub struct OwnRowProps {
-    pub script: view::Own,
+pub struct OwnScriptsProps {
+    pub view: Shared<View>,
     pub list: NodeRef,
     pub found: bool,
 }
 
 #[component]
-pub fn OwnRow(props: &OwnRowProps) -> Html {
+pub fn OwnScripts(props: &OwnScriptsProps) -> Html {
+    let ((_, x), is_whole) = (use_ui(), use_state(|| false));
+    let (list, found) = (&props.list, props.found);
+    use_effect_with(*is_whole, |is_whole| {
+        if *is_whole {
+            dom::focus(&format!(".own > :nth-child({}) > button", FIRST + 1));
+        }
+    });
+    let View::Scripts(scripts) = &*props.view else { return Html::default() };
+    let row = |script: &view::Own| {
+        let (key, script) = (script.id.to_string(), script.clone());
+        html! { <OwnRow {key} {script} list={list.clone()} {found} /> }
+    };
+    let count = scripts.own.len();
+    let most = if *is_whole { count } else { FIRST };
+    let mut rows: Vec<Html> = scripts.own.iter().take(most).map(row).collect();
+    if let Some((place, script)) = &scripts.deleted {
+        let (name, key) = (script.title.clone(), format!("deleted {}", script.id));
+        let row = html! { <Deleted {key} {name} list={list.clone()} /> };
+        rows.insert((*place).min(rows.len()), row);
+    }
+    if count > most {
+        let list = list.clone();
+        let onclick = move |_| {
+            // The button goes; without the focus in the menu, the menu would close.
+            dom::focus_on(list.cast());
+            is_whole.set(true);
+        };
+        rows.push(html! {
+            <li key="all">
+                <button {onclick} data-item="" data-testid="all-scripts">
+                    { x.all_scripts(&count.to_string()) }
+                </button>
+            </li>
+        });
+    }
+    if rows.is_empty() {
+        return Html::default();
+    }
+    html! { <><h2>{ x.own_scripts }</h2><ul class="own">{ for rows }</ul></> }
+}
+
+#[derive(Properties, PartialEq)]
+struct OwnRowProps {
+    script: view::Own,
+    list: NodeRef,
+    found: bool,
+}
+
+#[component]
+fn OwnRow(props: &OwnRowProps) -> Html {
     let (ui, x) = use_ui();
     let naming = use_state(|| false);
     let name = props.script.title.clone();
@@ -56,10 +110,12 @@ pub fn OwnRow(props: &OwnRowProps) -> Html {
                 <b>{ &name }</b>
                 <small>{ &props.script.gist }</small>
             </button>
-            <button class="icon" onclick={rename} title={x.rename} aria-label={rename_it}
-                data-testid="rename">{ icon(Icon::Edit) }</button>
-            <button class="icon" onclick={delete} title={x.delete} aria-label={delete_it}
-                data-testid="delete">{ icon(Icon::Delete) }</button>
+            if !id.is_file() {
+                <button class="icon" onclick={rename} title={x.rename} aria-label={rename_it}
+                    data-testid="rename">{ icon(Icon::Edit) }</button>
+                <button class="icon" onclick={delete} title={x.delete} aria-label={delete_it}
+                    data-testid="delete">{ icon(Icon::Delete) }</button>
+            }
         </li>
     }
 }
@@ -102,14 +158,14 @@ fn Naming(props: &NamingProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct DeletedProps {
-    pub name: String,
-    pub list: NodeRef,
+struct DeletedProps {
+    name: String,
+    list: NodeRef,
 }
 
 /// Where a deleted script stood, with the way to get it back.
 #[component]
-pub fn Deleted(props: &DeletedProps) -> Html {
+fn Deleted(props: &DeletedProps) -> Html {
     let (ui, x) = use_ui();
     let button = use_node_ref();
     let shown = button.clone();
