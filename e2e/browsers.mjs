@@ -1,4 +1,4 @@
-// The first minute, a link, an embed, the article and the single file in another browser than Chromium. Takes the page from dist/.
+// The first minute, a link, copying, an embed, the article and the single file in another browser than Chromium. Takes the page from dist/.
 //   node e2e/browsers.mjs firefox PROGRAM     by WebDriver BiDi
 //   node e2e/browsers.mjs webkit PROGRAM      PROGRAM is WebKitGTK's driver; it needs a display
 import assert from "node:assert/strict";
@@ -13,6 +13,9 @@ import { pathToFileURL } from "node:url";
 import puppeteer from "puppeteer-core";
 import { by, ui, way } from "./controls.mjs";
 import { serve } from "./server.mjs";
+
+/** WebDriver's sign for that key. */
+const CONTROL = "\uE009";
 
 /** Repeats a question until the answer is truthy. */
 async function until(what, ask) {
@@ -32,6 +35,12 @@ async function firefox(executablePath) {
     go: (url) => tab.goto(url, { timeout: 120_000 }),
     evaluate: (expression) => tab.evaluate(expression),
     click: (selector) => tab.click(selector),
+    async paste(selector) {
+      await tab.click(selector);
+      await tab.keyboard.down("Control");
+      await tab.keyboard.press("v");
+      await tab.keyboard.up("Control");
+    },
     close: () => browser.close(),
   };
 }
@@ -52,13 +61,12 @@ async function webkit(program) {
   await until("the driver", () => call("/status", undefined, "GET"));
   const session = `/session/${(await call("/session", { capabilities: {} })).sessionId}`;
   await call(`${session}/window/rect`, { width: 1366, height: 860 });
+  const element = async (value) => `${session}/element/${Object.values(await call(`${session}/element`, { using: "css selector", value }))[0]}`;
   return {
     go: (url) => call(`${session}/url`, { url }),
     evaluate: (expression) => call(`${session}/execute/sync`, { script: `return ${expression}`, args: [] }),
-    async click(value) {
-      const [id] = Object.values(await call(`${session}/element`, { using: "css selector", value }));
-      await call(`${session}/element/${id}/click`, {});
-    },
+    click: async (selector) => call(`${await element(selector)}/click`, {}),
+    paste: async (selector) => call(`${await element(selector)}/value`, { text: `${CONTROL}v` }),
     close: () => call(session, undefined, "DELETE"),
   };
 }
@@ -90,8 +98,27 @@ async function saveAndOpen(path) {
   await browser.go(`${pathToFileURL(path)}?lang=en`);
 }
 
+/** What the reader gets by pasting into another page: a text, or the type of a file. */
+async function pasted() {
+  const keep = "window.pasted = event.clipboardData.getData('text') || event.clipboardData.files[0]?.type";
+  await browser.go(site.put("paste.html", `<!doctype html><div contenteditable onpaste="${keep}">Here</div>`));
+  await browser.paste("div");
+  return until("the paste", () => browser.evaluate("window.pasted"));
+}
+
 const SCRIPT = "topic shared replicas=[1,2,3]\nproducer web acks=1 rate=20/s\nat 5s pause brokers 2..3 for 2s\nat 6s crash broker 1\nrun 30s\n";
 const FRAGMENT = `#p:${encodeURIComponent(SCRIPT)}`;
+
+const service = (id) => `  kafka-${id}:
+    image: apache/kafka:4.1.1 # pinned
+    volumes: [kafka-${id}:/tmp/kafka-logs]
+    environment:
+      KAFKA_NODE_ID: ${id}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@kafka-1:9093,2@kafka-2:9093,3@kafka-3:9093
+      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1
+`;
+const COMPOSE = `services:\n${[1, 2, 3].map(service).join("")}`;
 
 const tests = {
   async "three clicks lose records, explain that and keep them"() {
@@ -127,6 +154,33 @@ const tests = {
     await shows("shared");
     await browser.evaluate("history.forward()");
     await shows("other");
+  },
+
+  async "a link, embed code, Markdown and a picture are copied"() {
+    const forms = { link: /^http.*#d1:/, html: /^<iframe.*"border: 0"/s, mdx: /\{\{ border: 0 \}\}/, markdown: /^\[!\[shared/, picture: /^image\/png$/ };
+    for (const [form, expected] of Object.entries(forms)) {
+      await browser.go(`${site.url}?lang=en${FRAGMENT}`);
+      await text(".verdict.bad");
+      // Markdown also saves its picture.
+      await browser.evaluate("void (HTMLAnchorElement.prototype.click = () => {})");
+      await click(ui.shareAs(form));
+      assert.match(await text(`:is(${by("note")}, dialog)`), /copied/, form);
+      assert.match(await pasted(), expected);
+    }
+  },
+
+  async "a fixed file is copied"() {
+    await browser.go(`${site.url}?lang=en`);
+    await text(".verdict");
+    await browser.evaluate(`(() => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([${JSON.stringify(COMPOSE)}], "compose.yaml"));
+      return document.body.dispatchEvent(new DragEvent("drop", { bubbles: true, cancelable: true, dataTransfer }));
+    })()`);
+    await click(ui.applyFix);
+    await click(ui.copyFixed);
+    await until("the copy", async () => (await text(by("answer"))).includes("copied"));
+    assert.match(await pasted(), /KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3/);
   },
 
   async "an embed runs in another page"() {

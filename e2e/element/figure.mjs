@@ -51,7 +51,7 @@ test("a script in a page becomes a figure", async ({ page, site }) => {
   await figure.locator("input").fill("1000000");
   assert.match(await cluster(figure), /broker 1: leader/);
   const link = await figure.locator("a").getAttribute("href");
-  assert.match(link, /\/docs\/any\/path\/#d1:[\w-]+&t=1000ms&charts=editor$/);
+  assert.match(link, /\/docs\/any\/path\/#d1:[\w-]+&t=1000ms&theme=light&lang=en&charts=editor$/);
   await figure.locator("#controls button").click();
   await page.waitForFunction(() => {
     const input = document.querySelector("high-water").shadowRoot.querySelector("input");
@@ -59,6 +59,16 @@ test("a script in a page becomes a figure", async ({ page, site }) => {
   });
   await figure.locator("#controls button").click();
   assert.equal(await figure.locator("#controls button").getAttribute("aria-label"), "Play");
+});
+
+test("a figure's link has its partition, its language and its theme", async ({ page, site }) => {
+  const script = SCRIPT.replace("replicas=[1,2,3]", "replicas=[[4,5,6],[5,6,4],[1,2,3]]").replace("brokers 1..3", "brokers 1..6");
+  const figures = ["", 'partition="orders/1" theme="dark"', 'sandbox partition="orders/1"'].map((own) => `<high-water ${own}><pre>${script}</pre></high-water>`);
+  const ends = ["theme=light&lang=zh-Hant&r=orders/2&charts=cluster,editor", "theme=dark&lang=zh-Hant&r=orders/1&charts=editor", "r=orders/1&theme=light&lang=zh-Hant&charts=editor"];
+  for (const [index, figure] of figures.entries()) {
+    await page.goto(publish(site, figure, { lang: "zh-TW" }));
+    await page.locator(`high-water a[href$="${ends[index]}"]`).waitFor();
+  }
 });
 
 test("whatever it shows, each broker's role has its word and its colour", async ({ page, site }) => {

@@ -120,7 +120,7 @@ test("in a sandboxed frame: stage, charts, transport, and no editor", async (too
   await use(frame, ui.quick(1)).click();
   await frame.waitForSelector(`${by("broker-1")}[data-status="down"]`);
   const link = await frame.getAttribute(ui.openPlayground, "href");
-  assert.match(link, /\/#d1:[\w-]+&t=3s&charts=logs$/, "the full page opens with what is shown");
+  assert.match(link, /\/\?lang=en#d1:[\w-]+&t=3s&charts=logs$/, "the full page opens with what is shown");
   await page.goto(link);
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
 });

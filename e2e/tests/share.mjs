@@ -1,9 +1,12 @@
 // Links, reloads, and what the browser keeps.
 import assert from "node:assert/strict";
-import { highwater } from "../cli.mjs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { highwater, serveFile } from "../cli.mjs";
 import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, open, preset, script, seek, stage, write } from "../page.mjs";
+import { editor, link, open, preset, script, seek, stage, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 topic shared replicas=[3,1,2]
@@ -20,11 +23,11 @@ test("sharing copies a link to this very moment", async ({ page, context, url, n
   await seek(page, 7_125);
   await use(page, ui.share).click();
   await page.waitForSelector(by("note"));
-  const link = await page.evaluate(() => navigator.clipboard.readText());
-  assert.ok(link.startsWith(`${url}#d1:`), link);
-  assert.equal(`${page.url()}&charts=shared`, link, "the sender's own address keeps the editor");
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  assert.ok(copied.startsWith(`${url}#d1:`), copied);
+  assert.equal(`${page.url()}&charts=shared`, copied, "the sender's own address keeps the editor");
   const other = await newPage();
-  await open(other, link);
+  await open(other, copied);
   assert.deepEqual(await stage(other), await stage(page));
 });
 
@@ -42,6 +45,74 @@ test("a link opens its view, and embed code opens the picture", async ({ page, c
   await open(other, /src="(.*?)"/.exec(code)[1].replaceAll("&amp;", "&"));
   await other.waitForSelector(`${by("flow")} svg`);
   assert.ok(await page.isVisible(by("details")));
+});
+
+/** Shares a form that is a text, and gives what is then on the clipboard. */
+async function copy(page, form) {
+  await page.evaluate(() => navigator.clipboard.writeText(""));
+  await use(page, ui.shareAs(form)).click();
+  return (await page.waitForFunction(() => navigator.clipboard.readText())).jsonValue();
+}
+
+async function save(page, form) {
+  const download = page.waitForEvent("download");
+  await use(page, ui.shareAs(form)).click();
+  return { name: (await download).suggestedFilename(), text: readFileSync(await (await download).path(), "utf8") };
+}
+
+test("every text is copied within its click, as WebKit demands", async ({ page, context, url }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.addInitScript(() => {
+    for (const name of ["write", "writeText"]) {
+      const write = navigator.clipboard[name].bind(navigator.clipboard);
+      navigator.clipboard[name] = (content) => (!content || window.event?.type === "click" ? write(content) : Promise.reject(new Error("too late")));
+    }
+  });
+  await open(page, url + link(SCRIPT));
+  const forms = { link: /^http.*#d1:/, html: /^<iframe.*"border: 0"/s, mdx: /\{\{ border: 0 \}\}/, markdown: /^\[!\[shared/ };
+  for (const [form, expected] of Object.entries(forms)) assert.match(await copy(page, form), expected);
+});
+
+test("embed code keeps the language and the theme, and a Chinese title names its file", async ({ page, context, url, newPage }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await open(page, `${url}?lang=zh-Hant&theme=dark${link(`# 週二的部署\n${SCRIPT}`)}`);
+  const [code, other] = [await copy(page, "html"), await newPage()];
+  assert.equal((await save(page, "png")).name, "週二的部署.png");
+  await open(other, /src="(.*?)"/.exec(code)[1].replaceAll("&amp;", "&"));
+  await other.waitForSelector('html[lang="zh-Hant"][data-theme="dark"]');
+  await open(other, await other.getAttribute(ui.openPlayground, "href"));
+  await other.waitForSelector('html[lang="zh-Hant"][data-theme="dark"]');
+});
+
+test("nothing that leaves the page of `highwater open` has its secret path", async ({ page, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const folder = mkdtempSync(join(tmpdir(), "highwater-"));
+  writeFileSync(join(folder, "o.hw"), SCRIPT);
+  const tool = await serveFile(join(folder, "o.hw"));
+  try {
+    await open(page, tool.url);
+    const secret = new URL(tool.url).pathname.slice(1, 9);
+    for (const form of ["link", "html", "mdx"]) assert.ok(!(await copy(page, form)).includes(secret), form);
+    for (const form of ["markdown", "svg", "png", "slide", "animation", "page"]) assert.ok(!(await save(page, form)).text.includes(secret), form);
+    assert.match((await highwater(["run", await copy(page, "link")])).stdout, /shared\/0/);
+  } finally {
+    await page.close();
+    tool.end();
+    rmSync(folder, { recursive: true });
+  }
+});
+
+test("the picture of a stopped run says that it was stopped", async ({ page, url }) => {
+  await open(page, url);
+  await write(page, "topic orders partitions=6 replication.factor=3\nproducer web acks=1 rate=1000/s\nat 50m pause brokers 2..3 for 2s\nat 3001s crash broker 1\nrun 1h\n");
+  await page.waitForSelector(`${by("charts-so-far")} svg`);
+  await use(page, ui.stopRun).click();
+  await page.locator(`${by("verdict")}[data-tone="neutral"]`, { hasText: "Stopped at" }).waitFor();
+  await use(page, ui.shareMenu).click();
+  await page.locator(by("share-caveats"), { hasText: "The link runs the script again" }).waitFor();
+  const { text } = await save(page, "svg");
+  assert.match(text, />Stopped at .* of 60 min\. Until then: No acknowledged record was lost/);
+  assert.doesNotMatch(text, /Nothing has failed/);
 });
 
 test("a reload finds script and instant again", async ({ page, url }) => {

@@ -82,6 +82,7 @@ test("the tool writes a site with a page for each example and error, and an exam
     assert.ok(link.startsWith(`${site.url}zh-Hans/examples/two-zones.html#d1:`), link);
     await page.goto(link, { waitUntil: "commit" });
     await use(page, ui.changeIt).click();
+    assert.equal(await page.getAttribute("html", "lang"), "en", "the reader's own language");
     await page.waitForSelector(`${by("time")}[data-time-us="7125000"]`);
     await page.waitForSelector(".cm-line[data-role]"); // the causes redraw the editor
     await write(page, SCRIPT);

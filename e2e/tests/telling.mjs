@@ -76,8 +76,17 @@ for (const [width, height] of [[390, 844], [1366, 768]]) {
     await use(page, ui.changeIt).click();
     await page.waitForSelector(`${by("time")}[data-time-us="5500000"]`, { state: "attached" });
     await page.waitForSelector(ui.cure);
+    await page.waitForSelector(".panel.script");
   });
 }
+
+test("on a phone, a link to a script with an error shows that script", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${url}${link(TOLD.replace("rate", "rat"))}&charts=shared`);
+  await page.waitForSelector(by("no-run"));
+  await page.waitForSelector(".panel.script");
+  assert.match(await script(page), /rat=100/);
+});
 
 test("on a phone that lies on its side, the note is on the first screen", async ({ page, url }) => {
   await page.setViewportSize({ width: 640, height: 360 });

@@ -119,7 +119,7 @@ fn reveal(store: Store, drawn: bool) {
             true => {
                 dom::remove("#placeholder");
                 store.send(Msg::Revealed);
-                // In every language, English words find examples and name saved pictures.
+                // In every language, English words find examples.
                 if !i18n::is_loaded(Lang::En) {
                     effects::load_texts(store, Lang::En, |_| None);
                 }

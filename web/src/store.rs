@@ -1,7 +1,7 @@
 //! The page's side of the engine: sends the reader's messages, and redraws the parts of the page
 //! whose answers have changed.
 
-use crate::browser::dom;
+use crate::browser::{clipboard, dom};
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{Effect, Msg};
 use crate::shared::Shared;
@@ -88,6 +88,9 @@ impl Store {
         held.sent.set(number);
         if matches!(msg, Msg::Fragment(_)) {
             held.navigated.set(number);
+        }
+        if let Msg::Share(form) = msg {
+            clipboard::reserve_for(form);
         }
         let sought = match msg {
             Msg::Seek(time) => Some((number, time)),

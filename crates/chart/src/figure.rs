@@ -52,6 +52,11 @@ impl Figure {
         Some(Figure { options, flow, account, majority: majority.flatten() })
     }
 
+    /// Its partition, and whether the picture has all others too.
+    pub fn shown(&self) -> (PartitionId, bool) {
+        (self.flow.partition, self.flow.is_whole())
+    }
+
     /// The instant that shows most.
     pub fn telling(&self, run: &Run) -> Time {
         let time = self.flow.telling((Time::ZERO, run.now()));

@@ -51,6 +51,7 @@ mod frame;
 mod harm;
 mod hit;
 mod legend;
+mod linked;
 mod links;
 mod look;
 mod messages;
@@ -88,6 +89,7 @@ pub use cover::{Cover, Severity, Sheet};
 #[doc(hidden)]
 pub use figure::{Figure, FigureOptions, sandbox::SandboxPicture};
 pub use legend::{LegendEntry, LegendSection, SAMPLE_HEIGHT, SAMPLE_WIDTH, legend, legend_of};
+pub use linked::linked;
 pub use look::text::text_width;
 pub use messages::{Mark, Selection, SpaceTime};
 pub use observed::Observed;

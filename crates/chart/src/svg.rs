@@ -18,7 +18,7 @@ use std::fmt::Write;
 pub use cluster::{cluster, styled};
 pub use heading::Heading;
 #[doc(hidden)]
-pub use origin::with_origin;
+pub use origin::{with_line, with_origin};
 #[doc(hidden)]
 pub use still::{Still, figure};
 

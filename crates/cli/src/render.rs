@@ -12,11 +12,11 @@ use crate::source::Source;
 use crate::{Answer, incident, pictures, run, source};
 use highwater_chart::{
     Account, Cache, Chart, ClusterPicture, Extras, Options, Selection, Sheet, SpaceTime, Theme,
-    first_partition, svg,
+    first_partition, linked, svg,
 };
 use highwater_explain::message::figures::count;
 use highwater_protocol::{PartitionId, Time};
-use highwater_scenario::link::{self, Window};
+use highwater_scenario::link::Window;
 use highwater_scenario::wall::WallClock;
 use highwater_scenario::{Lang, Names};
 use highwater_sim::{PartitionHistory, Recording, Run};
@@ -74,19 +74,6 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
     let pixels = options.width.map(|width| 2 * width);
     Still { svg, fragment, pixels }.save(&options.output, &options.file, out)?;
     Ok(true)
-}
-
-/// What the link of a picture opens.
-fn linked(run: &Run, time: Option<Time>, of: Option<PartitionId>, is_whole: bool) -> link::View {
-    let own = of.filter(|_| ClusterPicture::has_several(run));
-    let selection = own.and_then(|partition| {
-        let own = run.history().partition(partition)?;
-        let name = Names::new(run.schedule()).partition(own);
-        let topic = name.rsplit_once('/')?.0.to_owned();
-        Some(link::Selection { topic, partition: own.index, broker: None })
-    });
-    let charts = Vec::from_iter((is_whole && selection.is_some()).then(|| "cluster".to_owned()));
-    link::View { time, selection, charts, ..link::View::default() }
 }
 
 /// Pixels can't follow their reader's system.

@@ -14,7 +14,7 @@ use crate::headline::{Headline, Tone, Totals};
 use crate::message::headline;
 use crate::notice::{Notice, late};
 use crate::unfinished::Unfinished;
-use highwater_protocol::Micros;
+use highwater_protocol::{Micros, Time};
 use highwater_sim::ledger::Ledger;
 use highwater_sim::ledger::harms::{Aspect, Harms, Kind, Severity};
 use highwater_sim::{Action, ActionKind, Run};
@@ -47,6 +47,8 @@ pub struct Assessment {
     pub(crate) headlines: Vec<Headline>,
     pub(crate) last_state: LastState,
     pub unfinished: Option<Unfinished>,
+    /// Where the run stopped before its end, and that end. Line one says so, and no tone is good.
+    pub stopped: Option<(Time, Time)>,
     pub(crate) notices: Vec<Notice>,
     pub(crate) scope: scope::Scope,
     /// By partition id, for how long the partition itself held up writes with acks=all.
@@ -91,6 +93,8 @@ impl Assessment {
                 last_state
             },
             unfinished: Unfinished::of(run, ledger, &harms),
+            // A run with a real program has no planned end.
+            stopped: (run.is_partial() && !schedule.is_live()).then(|| (run.now(), schedule.end)),
             notices,
             scope: scope::Scope::new(run, ledger, &harms, first_kind),
             stuck: crate::weaker::stuck(run, ledger),
@@ -164,6 +168,7 @@ impl Assessment {
     pub fn is_all_well(&self) -> bool {
         let is_untested = matches!(self.first(), Conclusion::Empty | Conclusion::NotGuaranteed(_));
         self.last_state.is_well()
+            && self.stopped.is_none()
             && (self.tone() == Tone::Good || is_untested && !self.tone().is_harmful())
     }
 
@@ -200,6 +205,7 @@ impl Assessment {
     pub fn tone(&self) -> Tone {
         let is_at_fault = self.notices.iter().any(Notice::is_harm) || self.last_state.is_grave();
         let is_open = self.is_doubtful
+            || self.stopped.is_some()
             || self.unfinished.is_some()
             || !self.notices.is_empty()
             || !self.last_state.is_well();
@@ -210,11 +216,17 @@ impl Assessment {
         }
     }
 
-    /// Neutral for a part that the script doesn't exercise.
+    pub(crate) fn is_used(&self, part: Part) -> bool {
+        if part == Part::Reads { self.has_consumers } else { self.has_records }
+    }
+
+    /// Neutral for a part that the script doesn't exercise, or that was well until the run stopped.
     pub fn tone_of(&self, part: Part) -> Tone {
-        let is_used = if part == Part::Reads { self.has_consumers } else { self.has_records };
-        let well = if is_used { Tone::Good } else { Tone::Neutral };
-        self.conclusions_on(part).next().map_or(well, Conclusion::tone)
+        let well = if self.is_used(part) { Tone::Good } else { Tone::Neutral };
+        match self.conclusions_on(part).next().map_or(well, Conclusion::tone) {
+            Tone::Good if self.stopped.is_some() => Tone::Neutral,
+            tone => tone,
+        }
     }
 }
 

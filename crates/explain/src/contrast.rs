@@ -131,8 +131,12 @@ impl Contrast {
         })
     }
 
-    /// What became of the worst harm; `None` if neither run has one that is measured.
+    /// What became of the worst harm; `None` if neither run has one that is measured. If a run was
+    /// stopped, only that is known.
     pub fn fate(&self, lang: Lang) -> Option<String> {
+        if let Some(stop) = self.summaries.iter().find_map(|own| own.assessment.stop(lang)) {
+            return Some(join(&stop, highwater_words::reason(lang).rest_unknown));
+        }
         let (t, [before, after]) = (highwater_words::diff(lang), self.tallies());
         let worst = *Tally::measures(&[before, after]).first()?;
         // Writes that wait instead of failing are no worse off.

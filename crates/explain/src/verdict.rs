@@ -137,11 +137,12 @@ impl<'a> Verdict<'a> {
             .filter(|it| matches!(it, Conclusion::NotGuaranteed(_)));
         lines.extend(others.map(|conclusion| conclusion.sentence(lang)));
         // The first sentence always says what became of the data.
-        let is_said = story.headline == highwater_words::reason(lang).never_stopped;
+        let never_stopped = highwater_words::reason(lang).never_stopped.to_owned();
+        let is_said = story.headline == assessment.with_stop(never_stopped, lang);
         let well = [Part::Writes, Part::Reads].into_iter().skip(usize::from(is_said));
         lines.extend(
             well.filter(|it| assessment.conclusions_on(*it).next().is_none())
-                .map(|it| self.part(it)),
+                .map(|it| headline::part_so_far(assessment, it, lang)),
         );
         for remark in self.remarks() {
             let place = if remark.kind == RemarkKind::WeakerTopic { 2 } else { lines.len() };

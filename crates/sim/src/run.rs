@@ -309,6 +309,11 @@ impl Run {
         self.cut_short().is_some()
     }
 
+    /// Whether some of the schedule is left: a limit, or the caller, has stopped the run.
+    pub fn is_partial(&self) -> bool {
+        self.is_cut_short() || !self.done && self.now() < self.schedule().end
+    }
+
     /// Ends the run at this time.
     pub(crate) fn end(&mut self, time: Time) {
         self.done = true;

@@ -15,7 +15,7 @@ import { blockOf, instantIn, make, scriptIn } from "./markup.js";
 import { Notice, NOTICE_STYLE } from "./notice.js";
 import { enrol, PRINT_STYLE, watchPrinting, withdraw } from "./printing.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
-import { fill, heightOf, isVisible, labels, playground, prefersStill } from "./surroundings.js";
+import { fill, heightOf, isVisible, labels, looksInLink, playground, prefersStill, themeOf } from "./surroundings.js";
 import { share, TIMELINE_STYLE } from "./timeline.js";
 import { Tour, TOUR_STYLE } from "./tour.js";
 
@@ -91,6 +91,7 @@ class HighWater extends HTMLElement {
   #reports;
   #script;
   #link;
+  #theme;
   #width;
   #end = 0;
   #time = 0;
@@ -236,7 +237,7 @@ class HighWater extends HTMLElement {
       this.#paintCharts(charts, cluster);
       fill(this.#part("#stage"), bare(cluster));
     };
-    this.#sandbox = new Sandbox({ figure: this, engine: this.#engine, script, time: instantIn(this, "at") ?? 0, paint, isVisible, prefersStill, playground });
+    this.#sandbox = new Sandbox({ figure: this, engine: this.#engine, script, time: instantIn(this, "at") ?? 0, paint, isVisible, prefersStill, playground, looksInLink: () => looksInLink(this.#language, themeOf(this)) });
     this.#notice.clear();
     this.#dismiss();
     this.#part("slot").className = "live";
@@ -315,7 +316,7 @@ class HighWater extends HTMLElement {
 
   /** Tells the run what the figure shows. Returns the instant that shows most; nothing if the script has no topic. */
   #choose() {
-    const all_partitions = this.hasAttribute("show") ? this.#shown.includes("cluster") : undefined;
+    const all_partitions = this.hasAttribute("show") || !this.#hasTimeline ? this.#shown.includes("cluster") : undefined;
     return this.#run.figureChoose({ ...this.#options, all_partitions, parts: this.getAttribute("parts") ?? undefined });
   }
 
@@ -503,11 +504,13 @@ class HighWater extends HTMLElement {
     if (this.#isStale) return this.#dismiss();
     const [box, stage, chart, height] = [...["#hw", "#stage", "#chart"].map((part) => this.#part(part)), heightOf(this)];
     this.#notice.clear();
-    const isSmall = !this.#panes && this.#hasTimeline && this.#choose() !== undefined;
+    const isSmall = this.#choose() !== undefined && !this.#panes && this.#hasTimeline;
     box.hidden = false;
     box.classList.toggle("small", isSmall);
     this.#part("slot").className = "live";
     const shown = (this.#panes ? ["controls"] : this.#shown).map((part) => (part === "cluster" ? "stage" : part));
+    // Only the verdict says that a run was stopped.
+    if (this.#report.cut_short) shown.push("verdict");
     for (const part of PARTS) this.#part(`#${part}`).hidden = !shown.includes(part);
     this.#dismiss();
     const [first, ...others] = (this.#reports[`answer ${this.#language}`] ??= run.figureAnswer(this.#language));
@@ -544,17 +547,19 @@ class HighWater extends HTMLElement {
     this.#dress();
   }
 
-  /** Chooses light or dark by the colour of the text around it. */
   #dress() {
-    const { color } = getComputedStyle(this);
-    // An element that was removed has none.
-    if (!color) return;
-    const [first, green, blue] = color.match(/[\d.]+/g).map(Number);
-    // Colours such as `oklch(0.9 …)` begin with the lightness.
-    const light = color.startsWith("rgb") ? first + green + blue > 382 : first > 0.6;
-    const theme = this.getAttribute("theme") ?? (light ? "dark" : "light");
-    const query = theme === "dark" ? "screen" : "not all";
+    this.#theme = themeOf(this) ?? this.#theme;
+    const query = this.#theme === "dark" ? "screen" : "not all";
     this.#colours.replaceSync(this.#css.replaceAll("(prefers-color-scheme:dark)", query));
+    this.#renewLink();
+  }
+
+  /** The playground opens with what the figure shows. */
+  #renewLink() {
+    if (!this.#run) return;
+    const open = new URL(this.getAttribute("playground") ?? playground ?? "", document.baseURI);
+    const view = `&t=${Math.round(this.#time / 1e3)}ms${looksInLink(this.#language, this.#theme)}${this.#run.figureView()}`;
+    this.#part("a").href = `${open}${this.#link}${view}`;
   }
 
   /** Updates what changes with time. */
@@ -570,8 +575,7 @@ class HighWater extends HTMLElement {
     const shape = this.#playing ? SIGNS.pause : SIGNS.play;
     this.#part("#controls path").setAttribute("d", shape);
     showClock(this.#part("#chart"), time / this.#end, said);
-    const open = this.getAttribute("playground") ?? playground;
-    this.#part("a").href = `${new URL(open ?? "", document.baseURI)}${this.#link}&t=${Math.round(time / 1e3)}ms&charts=editor`;
+    this.#renewLink();
     fill(this.#part("#stage"), bare(this.#cluster));
     this.#panes?.seek(time);
     this.#tour.follow({ time, end: this.#end, isPlaying: this.#playing }, this.#part("#chart"), words.pause);

@@ -17,6 +17,7 @@ import { Tasks } from "./sandbox/tasks.js";
  * @property {(element: Element) => boolean} isVisible
  * @property {() => boolean} prefersStill
  * @property {URL | undefined} playground
+ * @property {() => string} looksInLink The figure's language and theme, as options of a link.
  */
 
 /** Real time between two pictures, and the most that one step may take. */
@@ -57,7 +58,7 @@ export class Sandbox {
     this.#cluster = startCluster(host);
     this.#words = this.#cluster.words();
     const playground = figure.getAttribute("playground") ?? host.playground;
-    this.#tasks = new Tasks(this.#cluster, playground === undefined ? undefined : new URL(playground, document.baseURI));
+    this.#tasks = new Tasks(this.#cluster, playground === undefined ? undefined : new URL(playground, document.baseURI), host.looksInLink);
     this.#buttons = new Buttons(this.#cluster, () => this.#goOn());
     this.#addBar();
     this.#root.adoptedStyleSheets = [...this.#root.adoptedStyleSheets, looks];

@@ -13,6 +13,29 @@ export const languageOf = (tag = "") => (!/^zh/i.test(tag) ? "en" : /hant|-(tw|h
 /** @param {string} [tag] */
 export const labels = (tag) => LABELS[languageOf(tag)];
 
+/**
+ * Light or dark, by the attribute or the colour of the text around it. An element that was removed has neither.
+ * @param {Element} figure
+ */
+export function themeOf(figure) {
+  const { color } = getComputedStyle(figure);
+  const [first, green, blue] = color.match(/[\d.]+/g)?.map(Number) ?? [];
+  if (first === undefined) return undefined;
+  // Colours such as `oklch(0.9 …)` begin with the lightness.
+  const isLight = color.startsWith("rgb") ? first + green + blue > 382 : first > 0.6;
+  return figure.getAttribute("theme") ?? (isLight ? "dark" : "light");
+}
+
+/**
+ * The options that give the playground a figure's language and theme.
+ * @param {string | undefined} tag
+ * @param {string | undefined} theme
+ */
+export function looksInLink(tag, theme) {
+  const lang = { en: "en", hans: "zh-Hans", hant: "zh-Hant" }[languageOf(tag)];
+  return `&theme=${theme === "dark" ? "dark" : "light"}&lang=${lang}`;
+}
+
 export const prefersStill = () => matchMedia("(prefers-reduced-motion)").matches;
 
 /**

@@ -53,7 +53,7 @@ pub fn advise(
 ) -> Result<JsValue, JsValue> {
     let options: AdviseOptions = argument::options(options)?;
     let lang = language(options.lang.as_deref());
-    let mut advising = Simulation::finished(text, lang)?.advising(lang);
+    let mut advising = Simulation::finished(text, lang)?.advising(lang)?;
     advising.finish();
     Ok(advising.report())
 }

@@ -3,7 +3,9 @@
 use crate::options::partition;
 use crate::refusal::Refusal;
 use crate::{argument, to_js};
-use highwater_chart::{FigureOptions, Node, Parts, SandboxPicture, Target, Theme, svg};
+use highwater_chart::{
+    FigureOptions, Node, Parts, SandboxPicture, Target, Theme, first_partition, linked, svg,
+};
 use highwater_lesson::sandbox::{Fault, Sandbox, Task};
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_scenario::{Lang, compile, link};
@@ -160,7 +162,7 @@ impl FigureSandbox {
 
     #[wasm_bindgen(skip_typescript)]
     pub fn tasks(&self) -> JsValue {
-        to_js(&Vec::from_iter(self.sandbox.tasks.iter().map(shown)))
+        to_js(&Vec::from_iter(self.sandbox.tasks.iter().map(|task| self.shown(task))))
     }
 
     #[wasm_bindgen(skip_typescript)]
@@ -189,7 +191,7 @@ impl FigureSandbox {
     /// The fragment of a link to the run so far.
     #[wasm_bindgen(skip_typescript)]
     pub fn link(&self) -> Option<String> {
-        link_to(&self.sandbox.script_so_far(), self.sandbox.run().now())
+        self.link_to(&self.sandbox.script_so_far(), self.sandbox.run().now())
     }
 
     #[wasm_bindgen(skip_typescript)]
@@ -216,18 +218,22 @@ fn words(lang: Lang) -> Words {
     }
 }
 
-fn shown(task: &Task) -> ShownTask<'_> {
-    let proof = task.proof.as_ref();
-    ShownTask {
-        title: &task.title,
-        hint: &task.hint,
-        reason: proof.map(|proof| &*proof.reason),
-        link: proof.and_then(|proof| link_to(&proof.script, proof.end)),
+impl FigureSandbox {
+    fn shown<'a>(&self, task: &'a Task) -> ShownTask<'a> {
+        let proof = task.proof.as_ref();
+        ShownTask {
+            title: &task.title,
+            hint: &task.hint,
+            reason: proof.map(|proof| &*proof.reason),
+            link: proof.and_then(|proof| self.link_to(&proof.script, proof.end)),
+        }
     }
-}
 
-fn link_to(script: &str, time: Time) -> Option<String> {
-    link::encode(script, &link::View { time: Some(time), ..link::View::default() }).ok()
+    fn link_to(&self, script: &str, time: Time) -> Option<String> {
+        let run = self.sandbox.run();
+        let partition = self.options.partition.unwrap_or_else(|| first_partition(run.history()));
+        link::encode(script, &linked(run, Some(time), Some(partition), false)).ok()
+    }
 }
 
 /// A broker's name opens its menu only in a picture that is too narrow for the menu's own button.

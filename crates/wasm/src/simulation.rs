@@ -17,6 +17,7 @@ use highwater_chart::{
 use highwater_explain::Verdict;
 use highwater_explain::causes::Causes;
 use highwater_explain::contrast::{Contrast, Side};
+use highwater_explain::message::figures::coarse_instant;
 use highwater_protocol::{PartitionId, Time};
 use highwater_report::Report;
 use highwater_report::diff::DiffReport;
@@ -125,7 +126,7 @@ impl Simulation {
         Ok(to_js(&DiffReport::new(&contrast, lang)))
     }
 
-    /// The run so far as an SVG document.
+    /// The run so far as an SVG document. If a limit has stopped the run, its last line says so.
     ///
     /// # Errors
     /// If an option is invalid.
@@ -133,7 +134,12 @@ impl Simulation {
         &mut self,
         #[wasm_bindgen(unchecked_optional_param_type = "SvgOptions")] options: JsValue,
     ) -> Result<String, JsValue> {
-        let options: SvgOptions = argument::options(options)?;
+        Ok(self.drawn(argument::options(options)?)?)
+    }
+}
+
+impl Simulation {
+    fn drawn(&mut self, options: SvgOptions) -> Result<String, Refusal> {
         let (view, routine) = (options.view, !options.no_routine);
         let (time, has_clock) = (options.at_us.map(Time), options.no_values);
         let parts =
@@ -142,8 +148,17 @@ impl Simulation {
         let charts_all = is_whole || options.partition.is_none();
         let is_for_element = options.id.as_deref() == Some(released::ELEMENT_ID);
         let (picture_options, theme) = options.resolve(&self.run)?;
+        // The element says it in its verdict.
+        let stop = (self.run.is_cut_short() && !is_for_element).then(|| {
+            let [now, end] = [self.run.now(), self.run.schedule().end].map(coarse_instant);
+            highwater_words::reason(picture_options.language).stopped(&now, &end)
+        });
+        let with_stop = |drawn: String| match &stop {
+            Some(stop) => svg::with_line(&drawn, theme, stop),
+            None => drawn,
+        };
         if view == View::Cluster {
-            return Ok(self.cluster((time, is_whole, parts), &picture_options, theme)?);
+            return self.cluster((time, is_whole, parts), &picture_options, theme).map(with_stop);
         }
         if view == View::Messages {
             let most = SpaceTime::MESSAGES_MAX;
@@ -151,7 +166,7 @@ impl Simulation {
             let (count, drawn) = SpaceTime::new(&self.run, selection, &picture_options);
             let help = format!("use `from_us` and `to_us` to choose a time with at most {most}");
             let too_many = || Refusal::option(format!("{count} messages are too many: {help}"));
-            return Ok(svg::render(&drawn.ok_or_else(too_many)?.picture, theme));
+            return Ok(with_stop(svg::render(&drawn.ok_or_else(too_many)?.picture, theme)));
         }
         let (events, now) = (self.run.events(), self.run.now());
         self.account.take_if(|known| (known.0, known.1) != (events, now));
@@ -166,11 +181,9 @@ impl Simulation {
         let picture =
             Chart::with_extras((&self.run, account), &picture_options, &mut self.cache, extras);
         let drawn = svg::render(&picture, theme);
-        Ok(if is_for_element { released::with_colours_of_logs(&drawn) } else { drawn })
+        Ok(if is_for_element { released::with_colours_of_logs(&drawn) } else { with_stop(drawn) })
     }
-}
 
-impl Simulation {
     fn cluster(
         &mut self,
         (time, is_whole, parts): (Option<Time>, bool, Parts),

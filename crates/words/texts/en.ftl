@@ -22,6 +22,10 @@ page-share-title = Title
 page-share-note = Note at { $time }
 page-share-note-help = What should they look at?
 page-share-both = Both show what you see now.
+page-share-view = Pictures show the cluster and the charts, not this view.
+page-share-stopped = Pictures show the stopped run. The link runs the script again.
+page-share-lesson = The link opens this step, without your answers and changes.
+page-share-errors = The script has errors, so the link opens it in the editor, without a run.
 page-share-cut = The end was cut off: the limit is { $limit } characters.
 page-copy-picture = Copy picture
 page-picture-copied = Picture copied. Paste it into a chat or a slide.
@@ -31,7 +35,7 @@ page-gif-cancel = Cancel
 page-embed = Embed
 page-share-help = Copy a link that opens this script at this time
 page-link-copied = Link copied. It opens this script at { $time }.
-page-link-local = The address is on this computer, so nobody else can open it.
+page-link-local = Its address isn't public. Others can open the script with `highwater open LINK`.
 page-link-by-hand = Copy this link:
 page-help = Help
 page-help-hint = marks and keys
@@ -164,7 +168,7 @@ page-lesson-other-script = The question is about the lesson's script, which you 
 page-lesson-continue = Continue
 page-lesson-next = Next lesson
 page-lesson-close = Leave the lesson
-page-lesson-copied = Copied. It opens this lesson.
+page-lesson-copied = Copied.
 page-lesson-faults = This lesson has errors
 # $line, $problem
 page-lesson-fault = Line { $line }: { $problem }.
@@ -7718,6 +7722,10 @@ reason-lost-none-but = { $topics } lost none, but took no writes for { $length }
 reason-share = For { $count } of them: { $reason }
 reason-unknown = Highwater can't tell why.
 reason-no-failure = Nothing has failed.
+# $now, $end
+reason-stopped = Stopped at { $now } of { $end }.
+reason-until-then = Until then: { $verdict }
+reason-rest-unknown = The rest of the script wasn't run, and can change this result.
 reason-them =
     { $count ->
         [one] it

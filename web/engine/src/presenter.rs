@@ -149,6 +149,7 @@ impl State {
                 Some(svg.map_or(View::Nothing, |svg| View::Picture(svg.into())))
             }
             Query::Sharing => memo.view((self.script.clone(), self.time), || self.sharing()),
+            Query::SharingCaveats => Some(View::SharingCaveats(self.caveats())),
             Query::Title => memo.view((self.script.clone(), name(), self.lang), || {
                 View::Title(self.title_for_others())
             }),

@@ -1,6 +1,7 @@
 //! What the page is, and how it changes: messages in, effects out. No browser in here, so that all
 //! of it can be tested without one.
 
+mod address;
 mod advising;
 mod aftermath;
 mod before;
@@ -168,7 +169,7 @@ pub struct State {
     hold: Option<faults::Hold>,
     /// Whether a [`Msg::Remember`] is on its way.
     remembering: bool,
-    /// Where the page stands, without query and fragment.
+    /// Where links lead, without query and fragment.
     address: String,
     copying: Option<(Share, String)>,
     draft: draft::Draft,
@@ -241,7 +242,7 @@ impl State {
             lessons: Lessons::new(&opening.lessons),
             arrival: Some(Arrival::default()),
             speed: SPEED_ONE,
-            address: single::address_for_links(&opening.address),
+            address: address::for_links(&opening.address),
             has_pages: opening.has_pages,
             ..State::default()
         };
@@ -466,7 +467,7 @@ impl State {
 
     /// Whether what is on screen comes from an earlier text than the one in the editor.
     pub fn is_stale(&self) -> bool {
-        self.done.is_some() && !self.script.runs() && !self.script.is_blank()
+        self.done.is_some() && self.has_errors()
     }
 
     /// How far the run under way has come, and how far it goes, if it takes long enough to say so.

@@ -1,5 +1,6 @@
 // The script in index.html. It starts the page, whose program calls what is listed here.
 import { catchFiles } from "./start/brought.js";
+import { copyText, reserve } from "./start/clipboard.js";
 import { connect } from "./start/engine.js";
 import { text, versioned } from "./start/files.js";
 import "./start/focus.js";
@@ -17,6 +18,7 @@ window.highwaterStart = { catchFiles, connect, editor, isBehindPicture, keepAtTh
 window.highwaterStart.connectReaders = (...rest) => connectReaders({ text, versioned }, ...rest);
 const markdown = onDemand("markdown", versioned);
 window.highwaterStart.markdownParser = () => markdown().then(({ parse }) => parse, () => {});
+window.highwaterStart.clipboard = { copyText, reserve };
 window.highwaterStart.pictures = pictures(onDemand("images", versioned));
 window.highwaterStart.webPage = (...rest) => webPage(text, ...rest);
 // On a phone, the place of notes depends on it (web/style/layout.css).

@@ -262,6 +262,8 @@ pub enum TourMove {
     Back,
     /// Leave the receiver's screen for the playground.
     Leave,
+    /// The same, with the editor in view.
+    Change,
 }
 
 /// A form in which what is shown leaves the page.

@@ -111,6 +111,8 @@ pub enum Query {
     Settings(String),
     /// The fields of the menu "Share".
     Sharing,
+    /// What that menu says about its link and its pictures.
+    SharingCaveats,
     /// In a width.
     Stage(u32),
     Start,
@@ -182,6 +184,7 @@ pub enum View {
     Scripts(Scripts),
     Settings(Settings),
     Sharing(Sharing),
+    SharingCaveats(String),
     Stage(Stage),
     Start(Start),
     State(String),

@@ -1,18 +1,33 @@
-//! The clipboard.
+//! The clipboard. WebKit takes a write only during a click, so a click reserves the clipboard for
+//! what is made later.
 
-use wasm_bindgen::{JsCast, JsValue};
+use crate::msg::Share;
+use js_sys::Promise;
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
-/// Copies `text`; tells whether it worked. In a frame without permission it does not.
-pub async fn copy(text: &str) -> bool {
-    // Absent where the page was not loaded safely (http): the binding would fail on it.
-    let navigator = super::window().navigator();
-    let there = js_sys::Reflect::get(&navigator, &JsValue::from_str("clipboard"));
-    match there {
-        Ok(clipboard) if !clipboard.is_undefined() => {
-            let clipboard: web_sys::Clipboard = clipboard.unchecked_into();
-            JsFuture::from(clipboard.write_text(text)).await.is_ok()
-        }
-        _ => false,
+pub const TEXT: &str = "text/plain";
+
+// From `web/js/src/start/clipboard.js`.
+#[wasm_bindgen(js_namespace = ["highwaterStart", "clipboard"])]
+extern "C" {
+    pub fn reserve(media_type: &str);
+
+    #[wasm_bindgen(js_name = copyText)]
+    fn copy_text(text: &str) -> Promise;
+}
+
+/// Reserves the clipboard if this form goes there.
+pub fn reserve_for(form: Share) {
+    match form {
+        Share::Picture => reserve("image/png"),
+        _ if !form.is_file() => reserve(TEXT),
+        _ => {}
     }
+}
+
+/// Copies `text` after [`reserve`]; tells whether it worked. In a frame without permission it does
+/// not.
+pub async fn copy(text: &str) -> bool {
+    JsFuture::from(copy_text(text)).await.is_ok_and(|worked| worked.is_truthy())
 }

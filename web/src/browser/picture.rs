@@ -16,10 +16,6 @@ extern "C" {
     #[wasm_bindgen(js_name = gif)]
     fn make_gif(frames: &Array, progress: &JsValue) -> Promise;
 
-    /// Must be called within the click. [`copy`] then has the picture follow.
-    #[wasm_bindgen(js_name = reserveClipboard)]
-    pub fn reserve_clipboard();
-
     #[wasm_bindgen(js_name = copy)]
     fn copy_png(svg: &str) -> Promise;
 }
@@ -56,7 +52,7 @@ pub async fn gif(
     JsFuture::from(make_gif(&frames.collect(), progress.as_ref())).await.ok()?.as_string()
 }
 
-/// Puts an SVG document on the clipboard as a PNG.
+/// Puts an SVG document on the reserved clipboard as a PNG.
 pub async fn copy(svg: &str) -> Saved {
     match JsFuture::from(copy_png(svg)).await.map(|address| address.as_string()) {
         Ok(None) => Saved::File,

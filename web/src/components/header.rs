@@ -88,7 +88,8 @@ pub fn frame_header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     html! {
         <header class="bar">
             <h1 class="visually-hidden">{ &page.name }</h1>
-            <a href={format!("{}{}", address::base(), page.link)} target="_blank" rel="noopener"
+            <a href={format!("{}?{}{}", address::base(), page.appearance.query(), page.link)}
+                target="_blank" rel="noopener"
                 title={x.open_playground} data-testid="open-playground">
                 { x.open_short }{ icon(Icon::Open) }
             </a>

@@ -1,7 +1,7 @@
 //! The menu "Share": a title, a note, and the ways in which what is shown leaves the page.
 
 use super::dropdown::{Item, Row};
-use crate::browser::{dom, picture};
+use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Field, Msg, Overlay, Share};
 use crate::store::{use_popup, use_ui, use_view};
@@ -35,6 +35,7 @@ pub struct SharePanelProps {
 #[component]
 pub fn SharePanel(props: &SharePanelProps) -> Html {
     let ((ui, x), view, title) = (use_ui(), use_view(Query::Sharing), use_view(Query::Title));
+    let caveats = use_view(Query::SharingCaveats);
     let opener = format!("#app [data-testid={}]", props.opener);
     let node = use_popup(&opener);
     let (shown, beside) = (node.clone(), opener.clone());
@@ -42,14 +43,11 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
         shown.cast::<HtmlElement>().inspect(|popup| dom::float(popup, &beside));
         dom::focus(".share .primary");
     });
-    let copy_picture = ui.maybe(|_: MouseEvent| {
-        picture::reserve_clipboard();
-        Some(Msg::Share(Share::Picture))
-    });
     let link = |id: &'static str, words, msg| {
         html! { <button class="link" onclick={ui.say(msg)} data-act={id}>{ words }</button> }
     };
     let title = if let View::Title(title) = &*title { title.as_str() } else { "" };
+    let caveats = if let View::SharingCaveats(words) = &*caveats { words.as_str() } else { "" };
     html! {
         <div class="popup share" role="dialog" aria-label={x.share} tabindex="-1" ref={node}
             data-opener={opener}>
@@ -58,9 +56,11 @@ pub fn SharePanel(props: &SharePanelProps) -> Html {
             <div class="both">
                 <button class="primary" onclick={ui.say(Msg::Share(Share::Link))} data-act="link"
                     data-testid="share">{ x.copy_link }</button>
-                <button onclick={copy_picture} data-act="picture">{ x.copy_picture }</button>
+                <button onclick={ui.say(Msg::Share(Share::Picture))} data-act="picture">
+                    { x.copy_picture }
+                </button>
             </div>
-            <p>{ x.share_both }</p>
+            <p data-testid="share-caveats">{ caveats }</p>
             <div class="further">
                 { link("gif", x.save_gif, Msg::Share(Share::Gif)) }
                 { link("html", x.embed, Msg::Share(Share::Html)) }

@@ -41,7 +41,7 @@ pub fn TourPanel(props: &TourProps) -> Html {
     let said = said.map(|stop| [&stop.label, x.colon, &stop.text].concat());
     let leave = ui.maybe(|_: MouseEvent| {
         dom::focus("#cluster");
-        Some(Msg::Tour(TourMove::Leave))
+        Some(Msg::Tour(TourMove::Change))
     });
     // The sender changes a note where it was written.
     let can_edit = tour.has_notes && tour.shown.is_some() && !props.is_receiving && !ui.embed;

@@ -1,4 +1,4 @@
-//! The line that says where a saved picture comes from.
+//! The line below a saved picture, which says where it comes from.
 
 use super::{Escaped, Num, Theme};
 use crate::palette::colours;
@@ -8,10 +8,15 @@ const HEIGHT: f64 = 22.0;
 
 /// Internal: the charts or the cluster as a document, with a line below that says it is simulated.
 pub fn with_origin(svg: &str, theme: Theme, lang: Lang) -> String {
-    lengthened(svg, theme, lang).unwrap_or_else(|| svg.to_owned())
+    with_line(svg, theme, &highwater_words::tour(lang).simulated("Highwater"))
 }
 
-fn lengthened(svg: &str, theme: Theme, lang: Lang) -> Option<String> {
+/// The same with any short line.
+pub fn with_line(svg: &str, theme: Theme, line: &str) -> String {
+    lengthened(svg, theme, line).unwrap_or_else(|| svg.to_owned())
+}
+
+fn lengthened(svg: &str, theme: Theme, line: &str) -> Option<String> {
     let written = svg.split_once(" height=\"")?.1.split_once('"')?.0;
     let top: f64 = written.parse().ok()?;
     let (root, body) = svg.strip_suffix("</svg>\n")?.split_once('>')?;
@@ -31,6 +36,6 @@ fn lengthened(svg: &str, theme: Theme, lang: Lang) -> Option<String> {
         fill("panel")?,
         Num(top + 15.0),
         fill("muted")?,
-        Escaped(&highwater_words::tour(lang).simulated("Highwater")),
+        Escaped(line),
     ))
 }

@@ -92,7 +92,9 @@ impl Element {
                 "" => join(&answer[0], &answer[1]),
                 _ => format!("{heading}: {}", join(&answer[0], &answer[1])),
             });
-            if !self.get("show").map_or(self.is_plain(), |shown| shown.contains("verdict")) {
+            let is_shown = self.get("show").map_or(self.is_plain(), |it| it.contains("verdict"));
+            // Only the verdict says that a run was stopped.
+            if !is_shown && !run.is_partial() {
                 answer.clear();
             }
             let figure = self.figure(run, [language, lang])?;

@@ -12,10 +12,10 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 pub const STYLE: &str = "pages.css";
 
 /// A shared link comes here only for this page's preview. Its reader goes on to the playground, at
-/// the sender's instant.
+/// the sender's instant and in the reader's own language.
 const FOLLOW: &str = "if(/^#(d1|p):/.test(location.hash))\
     location.replace(Object.assign(new URL(document.querySelector('.open').href),\
-    {hash:location.hash}))";
+    {search:'',hash:location.hash}))";
 
 /// The parts of a figure below its cluster. The page has the verdict already.
 const SHOWN: &str = "controls actions overview replicas isr offsets groups";

@@ -3,7 +3,7 @@
 use super::figures::count;
 use super::{Names, capital, join, texts};
 use crate::assessment::{Assessment, Conclusion, Part};
-use crate::headline::{Headline, Tone};
+use crate::headline::Headline;
 use crate::notice::Notice;
 use crate::unfinished::Unfinished;
 use highwater_protocol::NodeId;
@@ -53,9 +53,14 @@ pub(crate) fn notice(notice: &Notice, lang: Lang) -> String {
 
 /// All that there is to say about a part, in one or a few sentences.
 pub fn part(assessment: &Assessment, part: Part, lang: Lang) -> String {
+    assessment.with_stop(part_so_far(assessment, part, lang), lang)
+}
+
+/// The same below line one, which says whether the run was stopped.
+pub(crate) fn part_so_far(assessment: &Assessment, part: Part, lang: Lang) -> String {
     let t = highwater_words::texts(lang).verdict;
     let sentences = assessment.conclusions_on(part).map(|conclusion| conclusion.sentence(lang));
-    let is_used = assessment.tone_of(part) == Tone::Good;
+    let is_used = assessment.is_used(part);
     let had_outage =
         [Kind::Writes, Kind::Leaderless].iter().any(|it| assessment.harms.is_stated(*it));
     let has_lost = assessment.harms.is_stated(Kind::Lost);

@@ -4,7 +4,7 @@ use highwater_protocol::Acks;
 use highwater_sim::ledger::harms::{Kind, Owner};
 use highwater_words::{Lang, count, texts};
 
-use super::figures::rough_duration;
+use super::figures::{coarse_instant, rough_duration};
 use super::{capital, headline, join};
 use crate::assessment::scope::{Held, Scope};
 use crate::assessment::{Assessment, Conclusion};
@@ -52,7 +52,21 @@ impl Assessment {
             Some(notice) => Some(headline::notice(notice, lang)),
             None => self.last_state.line(None, lang).filter(|_| self.leads_with_last_state()),
         };
-        news.map_or(sentence.clone(), |news| join(&news, &sentence))
+        self.with_stop(news.map_or(sentence.clone(), |news| join(&news, &sentence)), lang)
+    }
+
+    /// That the run was stopped, if it was.
+    pub fn stop(&self, lang: Lang) -> Option<String> {
+        let (now, end) = self.stopped?;
+        Some(texts(lang).reason.stopped(&coarse_instant(now), &coarse_instant(end)))
+    }
+
+    /// Limits what is said about a stopped run to the time before its stop.
+    pub(crate) fn with_stop(&self, said: String, lang: Lang) -> String {
+        match self.stop(lang) {
+            Some(stop) => join(&stop, &texts(lang).reason.until_then(&said)),
+            None => said,
+        }
     }
 
     fn with_what_held(&self, harm: &str, lang: Lang) -> String {

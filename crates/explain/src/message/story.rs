@@ -181,6 +181,7 @@ impl<'a> StoryWriter<'a> {
         match self.diagnosis.first_kind() {
             _ if !sentences.is_empty() => paragraph(sentences),
             Some(_) => t.unknown.to_owned(),
+            None if self.diagnosis.assessment.stopped.is_some() => t.rest_unknown.to_owned(),
             None if has_commands && self.diagnosis.transitions.is_empty() => t.no_change.to_owned(),
             None => t.no_failure.to_owned(),
         }

@@ -7,10 +7,14 @@ import { make } from "../markup.js";
  */
 const link = (text, href) => Object.assign(make("a", text), { href, target: "_blank", rel: "noopener" });
 
+/** An address of `highwater open`, whose path gives access to the reader's file. It must not be passed on. */
+const SECRET = /^http:\/\/[^/]+\/[\da-f]{32}\//;
+
 export class Tasks {
   box = Object.assign(make("div", ""), { id: "tasks" });
   #cluster;
   #playground;
+  #looksInLink;
   #words;
   #items;
   #done = 0;
@@ -18,8 +22,10 @@ export class Tasks {
   /**
    * @param {import("./types.js").Cluster} cluster
    * @param {URL | undefined} playground Without one, there are no links.
+   * @param {() => string} looksInLink
    */
-  constructor(cluster, playground) {
+  constructor(cluster, playground, looksInLink) {
+    this.#looksInLink = looksInLink;
     this.#cluster = cluster;
     this.#playground = playground;
     this.#words = cluster.words();
@@ -69,8 +75,8 @@ export class Tasks {
     const proof = make("small", reason?.replaceAll("`", "") ?? "");
     if (this.#playground && fragment) {
       const address = `${this.#playground}${fragment}`;
-      proof.append(" ", link(this.#words.open_run, address));
-      if (navigator.clipboard) proof.append(" · ", this.#copyButton(address));
+      proof.append(" ", link(this.#words.open_run, address + this.#looksInLink()));
+      if (navigator.clipboard && !SECRET.test(address)) proof.append(" · ", this.#copyButton(address));
     }
     item.className = "done";
     item.replaceChildren(tick, title, proof);
@@ -92,7 +98,7 @@ export class Tasks {
   /** The run goes on, so the address is made when the reader reaches for it. */
   #linkToPresent() {
     const open = link(this.#words.open, "");
-    const renew = () => void (open.href = `${this.#playground}${this.#cluster.link() ?? ""}&charts=editor`);
+    const renew = () => void (open.href = `${this.#playground}${this.#cluster.link() ?? ""}${this.#looksInLink()}&charts=editor`);
     for (const type of ["focus", "pointerenter", "click", "auxclick", "contextmenu"]) open.addEventListener(type, renew);
     renew();
     return open;

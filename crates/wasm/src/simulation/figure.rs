@@ -4,7 +4,8 @@ use super::Simulation;
 use crate::options::{language, partition};
 use crate::refusal::Refusal;
 use crate::{argument, to_js};
-use highwater_chart::{Figure, FigureOptions, Parts, Theme, svg};
+use highwater_chart::{Figure, FigureOptions, Parts, Theme, linked, svg};
+use highwater_scenario::link::EDITOR;
 use js_sys::{JsString, Number};
 use serde::Deserialize;
 use wasm_bindgen::prelude::*;
@@ -37,6 +38,17 @@ impl Simulation {
         let known = self.figure.take().filter(|figure| figure.options == options);
         self.figure = known.or_else(|| Figure::new(&self.run, options));
         Ok(self.figure.as_ref().map(|figure| figure.telling(&self.run).0 as f64))
+    }
+
+    /// The end of a link that opens the chosen partition in the editor, such as
+    /// `&r=orders/2&charts=editor`.
+    #[wasm_bindgen(js_name = figureView, skip_typescript)]
+    #[doc(hidden)]
+    pub fn figure_view(&self) -> String {
+        let (partition, is_whole) = self.figure.as_ref().map(Figure::shown).unzip();
+        let mut view = linked(&self.run, None, partition, is_whole == Some(true));
+        view.charts.push(EDITOR.to_owned());
+        view.to_string()
     }
 
     /// The natural heights of the cluster and of the timeline, and the least of the cluster.

@@ -94,8 +94,7 @@ impl Simulation {
         #[wasm_bindgen(unchecked_optional_param_type = "AdviseOptions")] options: JsValue,
     ) -> Result<Advising, JsValue> {
         let options: AdviseOptions = argument::options(options)?;
-        self.ended()?;
-        Ok(self.advising(language(options.lang.as_deref())))
+        Ok(self.advising(language(options.lang.as_deref()))?)
     }
 
     /// Begins to look for failures that do harm to this cluster, as `highwater search` does.
@@ -158,7 +157,7 @@ impl Simulation {
         if over { Ok(()) } else { Err(Refusal::not_finished("run")) }
     }
 
-    /// A search would find nothing in a script whose runs are cut short.
+    /// A search or advice would find nothing in a script whose runs are cut short.
     fn complete(&self) -> Result<(), Refusal> {
         if self.run.is_cut_short() { Err(Refusal::cut_short()) } else { self.ended() }
     }
@@ -195,8 +194,9 @@ impl Simulation {
         Searching::new(&self.text, options)
     }
 
-    pub(crate) fn advising(&self, lang: Lang) -> Advising {
-        Advising::new(&self.text, &self.plan, &self.run, lang)
+    pub(crate) fn advising(&self, lang: Lang) -> Result<Advising, Refusal> {
+        self.complete()?;
+        Ok(Advising::new(&self.text, &self.plan, &self.run, lang))
     }
 
     pub(crate) fn compared(&self, options: PartitionOptions) -> Result<JsValue, Refusal> {

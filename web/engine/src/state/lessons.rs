@@ -118,6 +118,11 @@ impl Lessons {
         self.own.as_ref().map(|own| own.text.as_str())
     }
 
+    /// What follows a lesson in a link for others. They give their own answers.
+    pub(super) fn step_in_link(&self) -> String {
+        self.place.map_or_else(String::new, |(_, step)| format!("{STEP}{}", step + 1))
+    }
+
     /// The file that an author's lesson comes from.
     pub fn file(&self) -> Option<ScriptId> {
         self.own.as_ref().and_then(|own| own.file)
@@ -222,6 +227,9 @@ impl State {
     pub(super) fn open_lesson_address(&mut self, fragment: &str) -> bool {
         let index = |number: &str| Some(number.parse::<usize>().ok()?.saturating_sub(1));
         let Some(rest) = fragment.trim_start_matches('#').strip_prefix(LESSON) else {
+            // It may hold an author's lesson.
+            let step = fragment.rsplit_once(STEP).and_then(|(_, step)| index(step));
+            self.lessons.wanted_step = step.map(|step| (step, Vec::new()));
             return false;
         };
         let (rest, answers) = rest.split_once(ANSWERS).unwrap_or((rest, ""));
@@ -302,6 +310,7 @@ impl State {
             lessons.finished.retain(|(lesson, _)| *lesson != AUTHORS);
         }
         let step = lessons.place.filter(|_| goes_on).map(|(_, step)| step);
+        let step = lessons.wanted_step.take().map(|(step, _)| step).or(step);
         lessons.all = vec![engine::authors_lesson(&markdown, self.lang)];
         lessons.own = Some(AuthorsLesson { text, markdown, file });
         let step = step.filter(|step| *step < lessons.all[0].steps.len());

@@ -2,7 +2,7 @@
 
 use super::State;
 use super::keeping::Origin;
-use crate::engine::Flowing;
+use crate::engine::{Flowing, Preset, preset_of};
 use crate::filter::Listing;
 use crate::i18n::{self, Lang};
 use crate::msg::{Effect, Msg, Tab, Theme};
@@ -81,6 +81,12 @@ impl State {
         }
         self.translate_lessons();
         self.rename();
+    }
+
+    /// An unchanged example in the page's language; any other text as it is.
+    pub(super) fn translated(&self, text: String) -> String {
+        let is_it = |it: &&Preset| i18n::LANGS.iter().any(|lang| it.script_in(*lang) == text);
+        preset_of(&text).filter(is_it).map_or(text, |preset| preset.script_in(self.lang))
     }
 
     pub fn appearance(&self) -> Appearance {

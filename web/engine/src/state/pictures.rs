@@ -1,8 +1,8 @@
 //! The pictures that leave the page: the card, its GIF, the slide and the animation.
 
-use super::{State, Work, single};
-use crate::engine::{self, PictureTheme, join};
-use crate::i18n::Lang;
+use super::address::{Reach, reach};
+use super::{State, Work};
+use crate::engine::{PictureTheme, join};
 use crate::msg::{Overlay, Saved, Share, Theme};
 use crate::presenter::Memo;
 use crate::text::snippet;
@@ -61,13 +61,13 @@ impl State {
         draw: impl FnOnce(&Card) -> T,
     ) -> Option<T> {
         let (done, language) = (self.done.as_ref()?, self.lang);
-        let is_on_disk = self.address.starts_with(single::FILE);
+        let is_public = reach(&self.address) == Reach::Public;
         let texts = CardTexts {
             title: self.title_for_others(),
             verdict: self.verdict_lines(),
             severity: Severity::of(done.assessment.tone()),
             setup: synopsis::setup(&done.plan, &done.run, self.partition, language),
-            address: if is_on_disk { String::new() } else { self.address.clone() },
+            address: if is_public { self.address.clone() } else { String::new() },
             notes: self.notes_of(done),
         };
         let theme = match theme {
@@ -122,7 +122,6 @@ impl State {
     }
 
     pub fn picture_name(&self, form: Share) -> String {
-        let title = engine::name(&self.text, self.preset, Lang::En);
         let ending = match form {
             Share::Slide => "-slide.svg",
             Share::SlidePng => "-slide.png",
@@ -131,7 +130,7 @@ impl State {
             Share::Gif => ".gif",
             _ => ".svg",
         };
-        snippet::file_name(&title) + ending
+        snippet::file_name(&self.title_for_others()) + ending
     }
 
     pub(super) fn saved(&mut self, form: Share, saved: Saved) {

@@ -61,6 +61,7 @@ impl State {
         }
         self.refused = None;
         self.script = Shared::new(Script::read(&self.text));
+        self.show_errors_to_receiver();
         let same = engine::preset_of(&self.text);
         self.edited = same.is_none();
         self.preset =
@@ -285,7 +286,7 @@ impl State {
                 }
                 self.theme = view.theme.or(self.theme);
                 self.effects.push(self.dress());
-                self.open_link(highwater_scenario::text::normalize(&text));
+                self.open_link(self.translated(highwater_scenario::text::normalize(&text)));
                 self.tell_if_shared(&view, &text);
                 self.is_partition_alone = is_alone;
                 self.open_earlier(fragment);

@@ -1,7 +1,8 @@
 //! Links to what is shown, and what a reload finds again.
 
-use super::{Arrival, State, single};
-use crate::engine::{self, join};
+use super::address::{Reach, reach};
+use super::{Arrival, State};
+use crate::engine::{self, CutShort, join};
 use crate::msg::{Effect, Overlay, Share, Tab};
 use crate::text::{instant, snippet};
 use crate::view::{Fate, Filter, Zoom};
@@ -129,6 +130,24 @@ impl State {
         (*text == self.text).then_some(link.len())
     }
 
+    /// What the menu says about the link and the pictures: how they differ from what is shown.
+    pub fn caveats(&self) -> String {
+        let (x, done) = (self.texts(), self.done.as_ref().filter(|_| !self.has_errors()));
+        let is_lesson = self.lessons.place.is_some();
+        let all = [
+            (x.share_lesson, is_lesson),
+            (x.share_errors, self.has_errors() && !is_lesson),
+            (x.share_stopped, done.is_some_and(|it| it.cut_short == Some(CutShort::Reader))),
+            (x.share_view, done.is_some() && self.tab.has_pane()),
+        ];
+        let true_now = all.into_iter().filter(|it| it.1).map(|it| it.0.to_owned());
+        true_now.reduce(|all, next| join(&all, &next)).unwrap_or_else(|| x.share_both.to_owned())
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        !self.script.runs() && !self.script.is_blank()
+    }
+
     /// Hands out what is shown in the form that the reader asked for.
     pub(super) fn share(&mut self, form: Share) {
         self.overlay = None;
@@ -143,7 +162,7 @@ impl State {
                 return self.say(why, false);
             }
             let (frame, fragment) = match &lesson {
-                Some(lesson) => (LESSON_FRAME, lesson.clone()),
+                Some(lesson) => (LESSON_FRAME, format!("{lesson}{}", self.lessons.step_in_link())),
                 None if matches!(form, Share::Html | Share::Mdx) => {
                     (SCRIPT_FRAME, self.frame_fragment())
                 }
@@ -201,7 +220,8 @@ impl State {
     fn shared_text(&self, form: Share, (query, height): Frame, fragment: &str) -> String {
         let link =
             format!("{}{fragment}", self.example_page().unwrap_or_else(|| self.address.clone()));
-        let frame = format!("{}{query}{fragment}", self.address);
+        // A frame stands in its author's page, and looks as the author saw it.
+        let frame = format!("{}{query}&{}{fragment}", self.address, self.appearance().query());
         let title = || self.texts().frame_title(&self.title_for_others());
         match form {
             Share::Html | Share::Mdx => {
@@ -219,24 +239,26 @@ impl State {
     pub(super) fn copied(&mut self, worked: bool) {
         let Some((form, text)) = self.copying.take() else { return };
         let x = self.texts();
-        let is_in_file = self.address.starts_with(single::FILE);
+        let reach = reach(&self.address);
         if !worked {
             self.overlay = Some(Overlay::Copy(form, text));
-            if is_in_file {
+            if reach == Reach::File {
                 self.say(x.link_in_file.to_owned(), false);
             }
             return;
         }
         let said = match form {
             Share::Markdown => x.markdown_copied(&self.picture_name(form)),
-            _ if self.lessons.place.is_some() => x.lesson_copied.to_owned(),
+            _ if self.lessons.place.is_some() => join(x.lesson_copied, x.share_lesson),
+            _ if self.has_errors() => join(x.lesson_copied, x.share_errors),
             Share::Html | Share::Mdx => x.embed_copied(&instant(self.time)),
             _ => x.link_copied(&instant(self.time)),
         };
-        let host = self.address.split('/').nth(2).unwrap_or_default();
-        let is_local = ["127.0.0.1", "localhost", "[::1]"].iter().any(|it| host.starts_with(it));
-        let said = if is_local { join(&said, x.link_local) } else { said };
-        let said = if is_in_file { join(&said, x.link_in_file) } else { said };
+        let said = match reach {
+            Reach::Public => said,
+            Reach::Local => join(&said, x.link_local),
+            Reach::File => join(&said, x.link_in_file),
+        };
         let said = if self.has_secret() { join(&said, x.secret_masked) } else { said };
         self.say(said, false);
     }

@@ -2,21 +2,13 @@
 
 use super::State;
 use crate::engine::{self, join};
-use crate::i18n::Lang;
 use crate::msg::{Effect, Saved, Scenario};
 use crate::text::snippet;
 use highwater_scenario::link;
 use highwater_scenario::secrets::mask;
 
-/// How the address of a page on the reader's disk begins.
-pub const FILE: &str = "file:";
 /// The longest script of a saved page, in bytes.
 const TEXT_MAX: usize = 200_000;
-
-/// Links from a file lead to the public playground, if there is one.
-pub fn address_for_links(own: &str) -> String {
-    link::public().filter(|_| own.starts_with(FILE)).unwrap_or(own).to_owned()
-}
 
 impl State {
     /// Opens a scenario as a link to it would. False if it is empty, or too long for a link.
@@ -36,8 +28,8 @@ impl State {
     /// What a link would hold, but with the text as it was written.
     fn scenario(&self) -> Scenario {
         let (text, view) = match (self.lessons.authors_text(), self.lesson_fragment()) {
-            (Some(lesson), _) => (lesson.to_owned(), String::new()),
-            (None, Some(lesson)) => (String::new(), lesson),
+            (Some(lesson), _) => (lesson.to_owned(), self.lessons.step_in_link()),
+            (None, Some(lesson)) => (String::new(), lesson + &self.lessons.step_in_link()),
             _ if self.text.trim().is_empty() => return Scenario::default(),
             _ => {
                 let named = self.given_name().map(|name| engine::named(&self.text, name));
@@ -52,9 +44,8 @@ impl State {
 
     fn page_name(&self) -> String {
         let lesson = self.lessons.place.and_then(|(lesson, _)| self.lessons.all.get(lesson));
-        let title = self.given_name().or(lesson.map(|lesson| &*lesson.title));
-        let by_text = || engine::name(&mask(&self.text), self.preset, Lang::En);
-        format!("{}.html", snippet::file_name(&title.map_or_else(by_text, str::to_owned)))
+        let title = lesson.map_or_else(|| self.title_for_others(), |it| it.title.to_string());
+        snippet::file_name(&title) + ".html"
     }
 
     pub(super) fn save_page(&mut self) {

@@ -16,6 +16,7 @@ mod listing;
 mod parsing;
 mod point;
 mod reader;
+mod sharing;
 mod telling;
 #[cfg(not(target_arch = "wasm32"))]
 mod wording;
@@ -279,7 +280,7 @@ impl Browser {
                 let (page, fragment) = address.split_once('#').expect("an address of a script");
                 let fragment = fragment.split(['"', ')']).next().unwrap_or_default();
                 let fragment = format!("#{}", fragment.replace("&amp;", "&"));
-                self.open(None, json!({ "embed": page.ends_with("?embed"), "fragment": fragment }))
+                self.open(None, json!({ "embed": page.contains("?embed"), "fragment": fragment }))
             }
             // The reader uses this page again.
             "page" => {

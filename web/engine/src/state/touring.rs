@@ -40,8 +40,15 @@ impl State {
     pub(super) fn leave_tour_for_script(&mut self) {
         let needs_script =
             self.editing || self.settings.is_some() || self.reference || self.desk != Desk::Script;
-        if self.is_receiving() && (needs_script || self.is_stale()) {
+        if self.is_receiving() && needs_script {
             self.tour = Touring::default();
+        }
+    }
+
+    /// A script with errors has nothing to tell, so its receiver sees the script.
+    pub(super) fn show_errors_to_receiver(&mut self) {
+        if self.is_receiving() && !self.script.runs() {
+            (self.tour, self.editing) = (Touring::default(), true);
         }
     }
 
@@ -79,6 +86,13 @@ impl State {
                     self.pause();
                     self.seek(time);
                     self.tour.is_begun = true;
+                }
+            }
+            TourMove::Change => {
+                self.move_on_tour(TourMove::Leave);
+                // A small screen has no editor beside the run.
+                if self.is_small {
+                    self.edit_script();
                 }
             }
             TourMove::Leave => {

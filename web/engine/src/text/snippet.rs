@@ -1,5 +1,7 @@
 //! What readers paste into pages of their own.
 
+use highwater_scenario::title::TITLE_MAX;
+
 /// A frame with the playground at `address`, for HTML, or for MDX and other JSX, which take styles
 /// as an object. `height` is in CSS pixels.
 pub fn frame(address: &str, title: &str, height: u32, is_jsx: bool) -> String {
@@ -14,27 +16,31 @@ pub fn frame(address: &str, title: &str, height: u32, is_jsx: bool) -> String {
     )
 }
 
+/// Site generators read `{{` and `{%` as their own code.
 fn attribute(text: &str) -> String {
     let text = text.replace('&', "&amp;").replace('"', "&quot;");
-    text.replace('<', "&lt;").replace('>', "&gt;")
+    text.replace('<', "&lt;").replace('>', "&gt;").replace('{', "&#123;")
 }
 
 pub fn markdown(picture: &str, words: &str, address: &str) -> String {
     let mut plain = String::new();
     for c in words.chars() {
-        if matches!(c, '\\' | '[' | ']' | '`' | '*' | '_' | '<') {
+        if "\\[]`*_<>&~|${}".contains(c) {
             plain.push('\\');
         }
-        plain.push(c);
+        plain.push(if c.is_control() { ' ' } else { c });
     }
     // A closing bracket would end the address.
     let address = address.replace('(', "%28").replace(')', "%29");
     format!("[![{plain}]({picture})]({address})\n")
 }
 
-/// The name of a file for what has this title, without its ending: letters, digits and hyphens.
+/// The name of a file for what has this title, without its ending: letters and digits of any
+/// script, and hyphens.
 pub fn file_name(title: &str) -> String {
-    let plain = title.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), " ");
+    let plain = |c: char| if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' };
+    // Most file systems take 255 bytes.
+    let plain: String = title.chars().take(TITLE_MAX).map(plain).collect();
     let words = plain.split_whitespace().collect::<Vec<_>>().join("-");
     if words.is_empty() { "highwater".to_owned() } else { words }
 }

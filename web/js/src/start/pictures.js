@@ -1,4 +1,5 @@
 // Turns the engine's SVG documents into pixels, for a file or the clipboard (web/src/browser/picture.rs).
+import { fill } from "./clipboard.js";
 
 /**
  * @typedef {{ add(rgba: Uint8Array, millis: number): void, finish(): Uint8Array<ArrayBuffer>, free(): void }} Gif
@@ -50,8 +51,6 @@ const nextPaint = () => document.hidden || new Promise((resolve) => requestAnima
 
 /** @param {() => Promise<Images>} images */
 export function pictures(images) {
-  /** @type {{ fill(png: Blob): void, written: Promise<boolean> } | undefined} */
-  let reserved;
   return {
     /** @param {string} svg */
     async png(svg) {
@@ -80,28 +79,13 @@ export function pictures(images) {
       return address;
     },
 
-    /** Safari writes to the clipboard only during a click, but it waits for the picture. */
-    reserveClipboard() {
-      /** @type {(png: Blob) => void} */
-      let fill = () => {};
-      /** @type {Promise<Blob>} */
-      const png = new Promise((resolve) => (fill = resolve));
-      const write = async () => navigator.clipboard.write([new ClipboardItem({ "image/png": png })]);
-      const written = write().then(
-        () => true,
-        () => false,
-      );
-      reserved = { fill, written };
-    },
-
     /**
      * Resolves to the picture's address if the browser didn't take it.
      * @param {string} svg
      */
     async copy(svg) {
       const png = await drawPng(svg);
-      reserved?.fill(png);
-      return (await reserved?.written) ? undefined : addressOf(png);
+      return (await fill(png)) ? undefined : addressOf(png);
     },
   };
 }

@@ -30,6 +30,14 @@ pub struct Appearance {
     pub shortcuts: bool,
 }
 
+impl Appearance {
+    /// The part of an address's query that gives another page this language and theme.
+    pub fn query(&self) -> String {
+        let theme = self.theme.map_or(String::new(), |theme| ["&theme=", theme.word()].concat());
+        ["lang=", self.lang.tag(), &theme].concat()
+    }
+}
+
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Page {
     pub appearance: Appearance,

@@ -161,6 +161,7 @@ pub fn copy(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
     let (x, text) = (i18n::texts(lang), text.to_owned());
     let copied = x.file_copied(name);
     Callback::from(move |_| {
+        clipboard::reserve(clipboard::TEXT);
         let (text, copied) = (text.clone(), copied.clone());
         wasm_bindgen_futures::spawn_local(async move {
             let status =

@@ -8,7 +8,7 @@ use crate::wire::Opening;
 use highwater_protocol::Time;
 use highwater_scenario::{edit, link, presets};
 
-const LOSS: &str = "topic orders replicas=[1,2,3]\nproducer web acks=1 rate=20/s\n\
+pub(super) const LOSS: &str = "topic orders replicas=[1,2,3]\nproducer web acks=1 rate=20/s\n\
                     at 5s pause brokers 2..3 for 2s\nat 6s crash broker 1\nrun 30s\n";
 const NOTES: &str = "at 5.5s note \"Paused\"\nat 15s note \"Lost\"\n";
 
@@ -20,24 +20,24 @@ fn settle(state: &mut State) -> Vec<Effect> {
     effects
 }
 
-fn send(state: &mut State, messages: impl IntoIterator<Item = Msg>) -> Vec<Effect> {
+pub(super) fn send(state: &mut State, messages: impl IntoIterator<Item = Msg>) -> Vec<Effect> {
     let mut effects = Vec::from_iter(messages.into_iter().flat_map(|msg| state.update(msg)));
     effects.extend(settle(state));
     effects
 }
 
-fn open(opening: Opening) -> State {
+pub(super) fn open(opening: Opening) -> State {
     let address = "https://example.org/hw/".to_owned();
     let mut state = State::open(Opening { address, ..opening }).0;
     send(&mut state, [Msg::ShowFlow(FlowShown::Moving), Msg::Revealed]);
     state
 }
 
-fn fragment(text: &str, view: &str) -> String {
+pub(super) fn fragment(text: &str, view: &str) -> String {
     link::encode(text, &link::View::default()).unwrap() + view
 }
 
-fn opened(text: &str, view: &str) -> State {
+pub(super) fn opened(text: &str, view: &str) -> State {
     open(Opening { fragment: fragment(text, view), has_pages: true, ..Opening::default() })
 }
 
