@@ -255,6 +255,7 @@ export const ui = {
   chooseFolder: by("choose-folder"),
   question: `${by("setup")} textarea`,
   fileText: by("file-text"),
+  saveFile: by("save-file"),
   removeFile: by("remove-file"),
   stopReading: by("stop-reading"),
   again: by("again"),

@@ -30,6 +30,19 @@ test("a figure rests at a note, and plays from note to note", async ({ page, sit
   assert.equal(await height(page), before);
 });
 
+test("a figure lays out only the nearby notes, and reaches each", async ({ page, site }) => {
+  const notes = Array.from({ length: 2_000 }, (_, index) => `at ${(index + 1) * 10}ms note "N"\n`);
+  await show(page, site, LOSS + notes.join(""), 'at="10s"');
+  await stop(page, "Note 1,000 of 2,000");
+  assert.deepEqual([await page.locator("#stops p:not(#hint)").count(), await page.locator("#marks i").count()], [50, 50]);
+  await page.getByRole("button", { name: "Play from the start" }).click();
+  await stop(page, "Note 1 of 2,000");
+  await page.locator("high-water").evaluate((figure) => figure.seek(30e6));
+  await stop(page, "Only the nearest 50 of 2,000 notes are marked.");
+  await page.getByRole("button", { name: "Back" }).click();
+  await stop(page, "Note 2,000 of 2,000");
+});
+
 test("with autoplay, a figure goes on from a note by itself", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await show(page, site, NOTED, "autoplay");

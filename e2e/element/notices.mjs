@@ -60,6 +60,39 @@ for (const [name, { files, answer, policy, setUp, lines, cause }] of Object.entr
   });
 }
 
+test("an attribute that can't be read gets a line and a warning, and the figure runs", async ({ context, site }) => {
+  const visitor = await context.browser().newContext();
+  const [page, warnings] = [await visitor.newPage(), []];
+  page.on("console", (message) => warnings.push(message.text()));
+  const wrong = ['at="6.5"', 'from="1.2.3s"', 'speed="fast"', 'theme="blue"', 'loading="later"', 'show="stage chart"', 'before="#none"', 'before="!"'];
+  const right = 'at="1s500ms" from="0s" speed="0.5" theme="dark" loading="lazy"';
+  await page.goto(publish(site, [...wrong, right].map((attributes) => figure(attributes)).join("")));
+  const figures = await page.locator("high-water").all();
+  for (const [index, one] of figures.entries()) {
+    await one.scrollIntoViewIfNeeded();
+    await one.locator("#stage svg").waitFor();
+    const said = await one.locator("#ignored:visible").allTextContents();
+    assert.deepEqual(said.map((line) => line.split(". Values")[0]), index < wrong.length ? [`This figure ignores ${wrong[index]}`] : []);
+  }
+  assert.equal(warnings.length, wrong.length, warnings.join("\n"));
+  await visitor.close();
+});
+
+test("a figure lists the first errors, and counts the rest", async ({ page, site }) => {
+  const script = `topic orders\nat 1s crsh broker 1 # ${"x".repeat(50_000)}\n${"at 5s crsh broker 1\n".repeat(2_999)}`;
+  await page.goto(publish(site, `<high-water><pre hidden>${script}</pre></high-water>`));
+  const said = await page.locator("#verdict", { hasText: "2,990 more not shown" }).textContent();
+  assert.equal(said.match(/→/g).length, 10);
+  assert.ok(said.length < 2_000, `${said.length} characters`);
+});
+
+test("a page can load the element's script from two addresses", async ({ page, site }) => {
+  const block = '<pre><code class="language-hw">topic orders\nrun 5s</code></pre>';
+  await page.goto(publish(site, `<script type="module" src="high-water.js?again"></script>${block}`));
+  await page.locator("#stage svg").waitFor();
+  assert.equal(await page.locator("high-water").count(), 1);
+});
+
 test("an engine that doesn't fit the script gets a line too", async ({ context, site }) => {
   const visitor = await context.browser().newContext();
   const page = await visitor.newPage();

@@ -95,6 +95,14 @@ test("faults at one instant share a handle, and each can be chosen and moved", a
   await holds(page, "at 5s crash broker 1\nat 6s pause broker 2\n");
 });
 
+test("a fault's menu moves it to another broker, with its start", async ({ page, url }) => {
+  await open(page, url + link("topic t replicas=[1,2,3]\nat 5s crash broker 1\nat 15s start broker 1\nrun 20s\n"));
+  await use(page, ui.grip).click();
+  await use(page, ui.segment("fault-broker", "2")).click();
+  await holds(page, "at 5s crash broker 2\nat 15s start broker 2\n");
+  await page.waitForSelector(ui.entry("Remove"), { state: "detached" });
+});
+
 test("the keyboard goes into a submenu and back, and one undo takes back a fault with its longer run", async ({ page, url }) => {
   await open(page, url);
   await editor(page);

@@ -67,6 +67,15 @@ test("once it has loaded, the page opens without its server", hosted(async (page
   await page.waitForSelector(by("lesson"));
 }));
 
+test("a visit without a touch is kept too", hosted(async (page, host) => {
+  await open(page, host.url);
+  await loaded(page);
+  host.close();
+  await page.reload();
+  await ready(page);
+  assert.deepEqual(await workers(page), [`${host.url}service-worker.js`]);
+}));
+
 test("a new build takes the place of the kept one", hosted(async (page, host) => {
   const visit = async () => {
     await page.goto("about:blank");

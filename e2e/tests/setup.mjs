@@ -41,6 +41,15 @@ test("a Compose file pasted into the editor gives findings, and a click plays on
   assert.deepEqual(requests.filter((request) => !request.startsWith(`GET ${new URL(url).origin}`)), []);
 });
 
+test("a pasted file is saved with the ending of its format", async ({ page, url }) => {
+  for (const [text, name] of [[COMPOSE, "pasted text.yml"], ["broker.id=1\nlog.dirs=/data\nzookeeper.connect=zk:2181\n", "pasted text.properties"]]) {
+    await open(page, url);
+    await bring(page, "header.bar", text);
+    const [download] = await Promise.all([page.waitForEvent("download"), use(page, ui.saveFile).click()]);
+    assert.equal(download.suggestedFilename(), name);
+  }
+});
+
 test("parts of a script are still pasted into the editor, and a dropped script opens", async ({ page, url }) => {
   await open(page, url);
   await (await editor(page)).click();

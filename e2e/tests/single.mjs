@@ -112,3 +112,17 @@ test("the tool writes only what a figure needs, and the figure links to no playg
     site.close();
   }
 }));
+
+test("a saved page has no link to a file that it lacks", withFolder(async ({ page, url, at }) => {
+  await open(page, url);
+  await save(page, at("saved.html"));
+  await open(page, pathToFileURL(at("saved.html")).href);
+  const local = () => page.evaluate(() => [...document.links].filter((it) => it.protocol === "file:" && it.checkVisibility()).map((it) => it.href));
+  for (const [width, menu, entry] of [[1440, ui.examples, ui.anyExample], [390, ui.more, ui.help]]) {
+    await page.setViewportSize({ width, height: 844 });
+    await use(page, menu).click();
+    await page.waitForSelector(entry);
+    assert.deepEqual(await local(), []);
+    await page.keyboard.press("Escape");
+  }
+}));

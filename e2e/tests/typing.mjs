@@ -32,6 +32,24 @@ test("an unfinished line moves nothing, however long the reader pauses", async (
   assert.equal(await page.locator(ui.unfinished).count(), 0);
 });
 
+for (const [width, lang] of [[1280, "en"], [1000, "en"], [1280, "zh-TW"], [390, "en"]]) {
+  test(`the script stays in its place while one types, at ${width} in ${lang}`, async ({ page, url }) => {
+    await page.setViewportSize({ width, height: 800 });
+    await open(page, `${url}?lang=${lang}`);
+    if (width < 800) await use(page, ui.tab("script")).click();
+    await editor(page);
+    const top = async () => (await page.locator(".editor").boundingBox()).y;
+    const before = await top();
+    await typeAtTheEnd(page, "at 5s crash ");
+    await page.waitForSelector(ui.unfinished);
+    assert.equal(await top(), before);
+    if (width !== 1000) assert.ok(await page.locator(ui.unfinished).evaluate((it) => it.scrollWidth <= it.clientWidth), "its words are whole");
+    await page.keyboard.press("Enter");
+    await page.waitForSelector(ui.problemCount);
+    assert.equal(await top(), before);
+  });
+}
+
 test("after a typo, the verdict fades, and offers nothing that was meant for another run", async ({ page, url }) => {
   await open(page, url);
   await use(page, ui.crashLeader).click();

@@ -52,6 +52,8 @@ pub mod views;
 pub mod why_card;
 pub mod workspace;
 
+use crate::i18n::Texts;
+use crate::text::count;
 use yew::prelude::*;
 
 /// The head of a panel that opens with a click: its title, and while it is closed what is in it.
@@ -85,6 +87,24 @@ fn options<V: ToString + PartialEq, W: ToString>(
         html! { <option {key} {value} selected={is_now}>{ words.to_string() }</option> }
     };
     all.into_iter().map(option).collect()
+}
+
+/// The most items of a list that grows with the script.
+const ITEMS_MAX: usize = 100;
+
+/// The first items of a list, and one that counts the rest.
+fn first_items(all: &mut dyn ExactSizeIterator<Item = Html>, x: &Texts) -> Html {
+    let rest = unlisted(all.len().saturating_sub(ITEMS_MAX), x);
+    all.take(ITEMS_MAX).chain([rest]).collect()
+}
+
+/// The item that stands for so many others.
+fn unlisted(items: usize, x: &Texts) -> Html {
+    html! {
+        if items > 0 {
+            <li class="muted" data-testid="unlisted">{ x.not_listed(&count(items as u64)) }</li>
+        }
+    }
 }
 
 /// A text in which code stands between backticks.

@@ -2,15 +2,19 @@
 //! who only watches. They are its author's notes, or else the steps of its story. The page, frames,
 //! figures and GIFs all stop at the same ones.
 
-use crate::message::figures::short_instant;
+use crate::message::figures::{count, short_instant};
 use crate::message::join;
 use crate::message::story::{Step, Story};
 use highwater_protocol::{Micros, Time, order};
 use highwater_scenario::notes::Note;
 use highwater_words::{Lang, is_ideograph};
+use std::ops::Range;
 
 /// The longest that the way from one stop to the next takes.
 pub const LEG_MAX: Micros = Micros::from_secs(3);
+
+/// The most notes that are laid out and marked at a time.
+pub const NEARBY: usize = 50;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Stop {
@@ -22,13 +26,33 @@ pub struct Stop {
 
 /// One stop for each note.
 pub fn of_notes(notes: &[Note], lang: Lang) -> Vec<Stop> {
-    let (x, count) = (highwater_words::tour(lang), notes.len().to_string());
+    of_some_notes(notes, 0..notes.len(), lang)
+}
+
+/// The stops at the [`NEARBY`] notes around an instant. Their labels count all notes.
+pub fn of_notes_near(notes: &[Note], time: Time, lang: Lang) -> Vec<Stop> {
+    let next = notes.partition_point(|note| note.time < time);
+    let end = (next + NEARBY / 2).max(NEARBY).min(notes.len());
+    of_some_notes(notes, end.saturating_sub(NEARBY)..end, lang)
+}
+
+/// What stands in the place of a note between the stops.
+pub fn hint(notes: usize, lang: Lang) -> String {
+    let x = highwater_words::tour(lang);
+    match notes > NEARBY {
+        true => join(x.notes, &x.nearby(&NEARBY.to_string(), &count(notes as u64))),
+        false => x.notes.to_owned(),
+    }
+}
+
+fn of_some_notes(notes: &[Note], some: Range<usize>, lang: Lang) -> Vec<Stop> {
+    let (x, all) = (highwater_words::tour(lang), count(notes.len() as u64));
     let stop = |(number, Note { time, text }): (usize, &Note)| Stop {
         time: *time,
-        label: x.note(&number.to_string(), &count, &reading(*time)),
+        label: x.note(&count(number as u64), &all, &reading(*time)),
         text: text.clone(),
     };
-    (1..).zip(notes).map(stop).collect()
+    (some.start + 1..).zip(&notes[some]).map(stop).collect()
 }
 
 /// One stop for each instant that shows a step.

@@ -365,6 +365,8 @@ impl Problem {
 pub(crate) struct Sink {
     found: Vec<(Span, Problem)>,
     has_errors: bool,
+    /// How many problems weren't kept.
+    pub omitted: usize,
 }
 
 /// More problems than anybody reads; the rest are not kept.
@@ -372,9 +374,13 @@ const PROBLEMS_MAX: usize = 1_000;
 
 impl Sink {
     pub fn report(&mut self, span: Span, problem: Problem) {
-        self.has_errors |= problem.code().starts_with('E');
-        if !self.is_full() {
+        // The first error is kept even after all those warnings, since it says why nothing runs.
+        let is_first_error = !self.has_errors && problem.code().starts_with('E');
+        self.has_errors |= is_first_error;
+        if is_first_error || !self.is_full() {
             self.found.push((span, problem));
+        } else {
+            self.omitted += 1;
         }
     }
 

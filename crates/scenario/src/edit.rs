@@ -1,5 +1,6 @@
 //! Changes of the text that clicks on the page make, and of the settings of a script.
 
+mod along;
 mod control;
 #[doc(hidden)]
 pub mod figure;
@@ -8,6 +9,7 @@ mod replacement;
 mod settings;
 mod timing;
 
+pub use along::moved_along;
 #[doc(hidden)]
 pub use control::{Build, Owner};
 pub use control::{Change, Control, Refusal, Source};

@@ -68,8 +68,25 @@ pub struct Compiled {
     pub script: Script,
     /// What is wrong with it, in the order of the text.
     pub diagnostics: Vec<Diagnostic>,
+    /// How many more problems it has. Only about a thousand get a diagnostic.
+    pub omitted: usize,
     /// What it asks for; `None` if there is an error among the diagnostics.
     pub plan: Option<Plan>,
+}
+
+impl Compiled {
+    /// At most so many diagnostics, in the order of the text. Errors go before warnings for that.
+    pub fn first_problems(&self, most: usize) -> Vec<&Diagnostic> {
+        let is_error = |found: &&Diagnostic| found.severity() == Severity::Error;
+        let room = most.saturating_sub(self.diagnostics.iter().filter(is_error).count());
+        let mut warnings = 0..room;
+        let kept = self.diagnostics.iter().filter(|it| is_error(it) || warnings.next().is_some());
+        kept.take(most).collect()
+    }
+
+    pub fn problem_count(&self) -> usize {
+        self.diagnostics.len() + self.omitted
+    }
 }
 
 pub fn compile(text: &str) -> Compiled {
@@ -104,8 +121,7 @@ fn compile_as(text: &str, first_line: u32, live_at: Option<Time>) -> Compiled {
     let script = parse::parse_into(text, first_line, &mut sink);
     let plan = lower::lower(&script, text, live_at, &mut sink);
     let plan = (!sink.has_errors()).then_some(plan);
-    let diagnostics = sink.finish(text, first_line);
-    Compiled { script, diagnostics, plan }
+    Compiled { script, omitted: sink.omitted, diagnostics: sink.finish(text, first_line), plan }
 }
 
 /// The canonical form of a text: spaces and columns in order, nothing dropped.

@@ -53,7 +53,8 @@ pub fn removed(text: &str) -> String {
     let script = parse(text).0;
     let notes = script.statements().filter(|(_, own)| matches!(own, Statement::Note { .. }));
     let numbers = Vec::from_iter(notes.map(|(line, _)| line.number));
-    let kept = (1..).zip(crate::text::lines(text)).filter(|(own, _)| !numbers.contains(own));
+    let kept =
+        (1..).zip(crate::text::lines(text)).filter(|(own, _)| numbers.binary_search(own).is_err());
     kept.flat_map(|(_, line)| [line.text, line.end]).collect()
 }
 

@@ -250,3 +250,33 @@ fn each_offer_has_help_and_leads_to_a_line_that_can_be_read() {
     }
     assert!(ended > 500, "{ended} lines");
 }
+
+#[test]
+fn a_name_that_is_being_invented_has_no_completion() {
+    let cluster = format!("{CLUSTER}consumer old group.id=billing\nbroker 3 broker.rack=east\n");
+    for start in [
+        "topic ",
+        "at 5s create topic ",
+        "producer ",
+        "consumer ",
+        "program ",
+        "consumer new group.id=",
+        "consumer new group.instance.id=",
+        "consumer new client.rack=",
+        "producer new transactional.id=",
+        "broker 2 broker.rack=",
+        "broker 2 log.dirs=",
+        "broker 2 metadata.log.dir=",
+    ] {
+        let text = format!("{cluster}{start}");
+        let samples = complete(&text, text.len(), Lang::En);
+        assert!(!samples.is_empty(), "`{start}` has a sample");
+        assert_eq!(complete(&format!("{text}mine"), text.len(), Lang::En), [], "{start}|mine");
+        for sample in samples {
+            let text = format!("{text}{}", &sample.insert[..1]);
+            assert_eq!(complete(&text, text.len(), Lang::En), [], "{start}{}", sample.insert);
+        }
+    }
+    let text = format!("{cluster}at 5s crash consumer o");
+    assert_eq!(complete(&text, text.len(), Lang::En)[0].insert, "old");
+}

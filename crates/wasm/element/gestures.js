@@ -27,6 +27,8 @@ function partOf(event, selector) {
 
 /** @param {KeyboardEvent} event */
 function keepKey(event) {
+  // The keys of a composition reach none of a figure's handlers. Safari marks the last one only by its code.
+  if ((event.isComposing || event.keyCode === 229) && partOf(event, "*")) return event.stopImmediatePropagation();
   const [selector] = KEYS.find(([selector, keys]) => keys.test(event.key) && partOf(event, selector)) ?? [];
   const part = selector && partOf(event, selector);
   if (!part || event.altKey || event.ctrlKey || event.metaKey) return;

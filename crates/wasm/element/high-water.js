@@ -3,6 +3,7 @@
 // All figures of a page share one engine, which is loaded when the first comes into view or is clicked, or for print.
 // There is no inline style or script, so it works with a strict content security policy.
 
+import { earlierBlock, instantIn, PANELS, PARTS, split } from "./attributes.js";
 import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
 import { Control, CONTROL_STYLE } from "./control.js";
 import { engine, sandboxModule } from "./engine.js";
@@ -11,7 +12,7 @@ import { hideScripts, HOST_STYLE } from "./host-style.js";
 import { illustratePage } from "./illustrate.js";
 import { Intro } from "./intro.js";
 import { loadLanguage } from "./languages.js";
-import { blockOf, instantIn, make, scriptIn } from "./markup.js";
+import { blockOf, make, scriptIn } from "./markup.js";
 import { Notice, NOTICE_STYLE } from "./notice.js";
 import { enrol, PRINT_STYLE, watchPrinting, withdraw } from "./printing.js";
 import { Panes, PANES_STYLE } from "./side-by-side.js";
@@ -24,8 +25,6 @@ const PLAYED_MS = 15_000;
 const PICTURE_MS = 50;
 /** Events between two pauses in which the page can draw. */
 const SLICE = 20_000;
-const PARTS = ["verdict", "stage", "controls"];
-const PANELS = ["actions", "overview", "controllers", "leaders", "leader_count", "replicas", "isr", "offsets", "groups", "producers"];
 const SHOWN = "stage controls timeline";
 /** With one of these attributes, a figure has a bar above it and plays in real time. */
 const CONTROLS = ["button", "slider", "side-by-side"];
@@ -72,8 +71,6 @@ ${HOST_STYLE}${NOTICE_STYLE}${TOUR_STYLE}${PRINT_STYLE}`);
 const SHAPE = `<div id="all"><slot></slot><div id="hw" hidden><div id="top"><p id="verdict" role="status" hidden></p><a target="_blank" rel="noopener" hidden><span></span> ↗︎</a></div><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
 <div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
 <div id="chart" hidden><div></div><i></i><b></b></div></div></div><div id="ruler"></div></div>`;
-
-const split = (parts) => parts?.split(/[\s,]+/).filter(Boolean) ?? [];
 
 const STYLE = /<style>(.*)<\/style>/s;
 /** A picture without its styles and its id: the figure has both. */
@@ -144,9 +141,7 @@ class HighWater extends HTMLElement {
     new IntersectionObserver((seen) => this.#see(seen.at(-1).isIntersecting)).observe(this);
   }
 
-  attributeChangedCallback(name, _, value) {
-    const unknown = name === "show" && split(value).filter((part) => ![...PARTS, "cluster", "timeline", ...PANELS].includes(part));
-    if (unknown.length) console.warn(`<high-water show>: no ${unknown}; there are ${[...PARTS, "cluster", "timeline", ...PANELS]}`);
+  attributeChangedCallback(name) {
     if (name === "loading") this.#see(this.#seen);
     this.#draw();
   }
@@ -385,9 +380,7 @@ class HighWater extends HTMLElement {
 
   /** The script of the element that the attribute `before` selects. */
   get #before() {
-    const selector = this.getAttribute("before");
-    const block = selector && this.getRootNode().querySelector(selector);
-    if (selector && !block) console.warn(`<high-water before>: nothing matches ${selector}`);
+    const block = earlierBlock(this);
     return block ? scriptIn(block) : undefined;
   }
 
@@ -471,13 +464,8 @@ class HighWater extends HTMLElement {
       for (const part of [...PARTS, "chart", "compared"]) this.#part(`#${part}`).hidden = part !== "verdict";
       for (const part of [this.#control?.bar, this.#panes?.box]) part?.remove();
       this.#control = this.#panes = undefined;
-      const found = this.#engine.check(this.#script, this.#language);
-      const lines = this.#script.split("\n");
-      const told = found.flatMap(({ line, message, help }) => [
-        lines[line - 1]?.trim(),
-        `→ ${message}${help ? `: ${help}` : ""}`,
-      ]);
-      this.#part("#verdict").textContent = (error.diagnostics.length ? told.filter(Boolean).join("\n") : error.message).replaceAll("`", "");
+      const told = error.diagnostics.length && this.#engine.figureProblems(this.#script, this.#language);
+      this.#part("#verdict").textContent = (told || error.message).replaceAll("`", "");
       this.#part("#hw").hidden = false;
       this.#part("a").hidden = true;
       this.#part("slot").classList.remove("expects");
@@ -593,9 +581,11 @@ class HighWater extends HTMLElement {
   }
 }
 
-customElements.define("high-water", HighWater);
-
-hideScripts();
-keepGestures();
-watchPrinting();
-illustratePage();
+// A page may load this script from two addresses.
+if (!customElements.get("high-water")) {
+  customElements.define("high-water", HighWater);
+  hideScripts();
+  keepGestures();
+  watchPrinting();
+  illustratePage();
+}

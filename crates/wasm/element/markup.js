@@ -85,17 +85,6 @@ export function figureIn(element) {
   return figure && element && [figure, outer(figure)].includes(element) ? figure : undefined;
 }
 
-/**
- * The time in an attribute such as `at="6.5s"`, in microseconds.
- * @param {Element} figure
- * @param {string} attribute
- */
-export function instantIn(figure, attribute) {
-  const [, count, unit = ""] = /^([\d.]+)(\w+)$/.exec(figure.getAttribute(attribute) ?? "") ?? [];
-  const micros = { ms: 1e3, s: 1e6, m: 6e7, h: 3.6e9 }[unit];
-  return micros && Number(count) * micros;
-}
-
 /** @param {Element} figure */
 export const hasPicture = (figure) => figure.querySelector("img") !== null;
 

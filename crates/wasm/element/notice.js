@@ -1,9 +1,10 @@
-// The line in a figure that doesn't run yet, or can't.
+// The line in a figure that doesn't run yet, or can't, and the one about attributes that it ignores.
+import { unreadable } from "./attributes.js";
 import { troubleOf, warnOnce } from "./engine.js";
 import { hasPicture, make } from "./markup.js";
 import { languageOf } from "./surroundings.js";
 
-/** @type {Record<string, Record<import("./engine.js").Trouble | "loading" | "other" | "unprinted", string>>} */
+/** @type {Record<string, Record<import("./engine.js").Trouble | "loading" | "other" | "unprinted" | "ignored", string>>} */
 const LINES = {
   en: {
     loading: "Loading the figure…",
@@ -12,6 +13,7 @@ const LINES = {
     browser: "This figure can't run: your browser has no WebAssembly.",
     other: "This figure can't run. The browser's console has the cause.",
     unprinted: "This figure hadn't run when the page was printed.",
+    ignored: "This figure ignores {}. Values that it can read: ",
   },
   hans: {
     loading: "正在加载插图…",
@@ -20,6 +22,7 @@ const LINES = {
     browser: "插图无法运行：浏览器不支持 WebAssembly。",
     other: "插图无法运行，原因见浏览器的控制台。",
     unprinted: "打印时这张插图还没有运行。",
+    ignored: "插图忽略了 {}。可用的值例如：",
   },
   hant: {
     loading: "正在載入插圖…",
@@ -28,16 +31,18 @@ const LINES = {
     browser: "插圖無法執行：瀏覽器不支援 WebAssembly。",
     other: "插圖無法執行，原因請見瀏覽器的主控台。",
     unprinted: "列印時這張插圖還沒有執行。",
+    ignored: "插圖忽略了 {}。可用的值例如：",
   },
 };
 
 // While a figure loads, its line takes no room where the picture or the kept room already sets the height.
 export const NOTICE_STYLE = `
-#notice,#unprinted{margin:.5em 0;padding:6px 12px;border:1px solid #8886;border-radius:8px;font-size:14px;line-height:20px}
+#notice,#unprinted,#ignored{margin:.5em 0;padding:6px 12px;border:1px solid #8886;border-radius:8px;font-size:14px;line-height:20px}
 #notice.over,.expects~#notice{position:absolute;right:0;bottom:0;margin:0}
 #notice.over{padding:2px 8px;background:Canvas;color:CanvasText}
 .expects~#notice.alone{inset:0;display:grid;place-items:center;pointer-events:none}
 #unprinted{display:none}
+#ignored{white-space:pre-line;overflow-wrap:anywhere}
 @media print{
 #notice:not([role]){display:none!important}
 #notice:not([role])+#unprinted{display:block}
@@ -46,6 +51,7 @@ export const NOTICE_STYLE = `
 export class Notice {
   #line = Object.assign(make("p", ""), { id: "notice", hidden: true });
   #unprinted = Object.assign(make("p", ""), { id: "unprinted", hidden: true });
+  #ignored = Object.assign(make("p", ""), { id: "ignored", hidden: true });
   #figure;
 
   /**
@@ -54,7 +60,7 @@ export class Notice {
    */
   constructor(figure, slot) {
     this.#figure = figure;
-    slot.after(this.#line, this.#unprinted);
+    slot.after(this.#line, this.#unprinted, this.#ignored);
   }
 
   /**
@@ -79,9 +85,17 @@ export class Notice {
     this.#say(this.#lines[trouble ?? "other"], "status");
   }
 
+  /** For a figure that has run. Only what is wrong with its attributes is left to say. */
   clear() {
     this.#say("", null);
     this.#unprinted.hidden = true;
+    const root = this.#figure.getRootNode();
+    // The figure around a pane has the same attributes.
+    const isPane = root instanceof ShadowRoot && root.host.matches("high-water");
+    const [before, after] = this.#lines.ignored.split("{}");
+    const lines = (isPane ? [] : unreadable(this.#figure)).map(({ written, examples }) => before + written + after + examples);
+    lines.forEach(warnOnce);
+    Object.assign(this.#ignored, { textContent: lines.join("\n"), hidden: lines.length === 0 });
   }
 
   get #lines() {

@@ -5,7 +5,7 @@ import { prefersStill } from "./surroundings.js";
 
 /**
  * @typedef {{ time: number, label: string, text: string, stays: number }} Stop Times are in microseconds.
- * @typedef {{ stops: Stop[], from_start: string, next: string, to_end: string, back: string, hint: string }} Told
+ * @typedef {{ stops: Stop[], from_start: string, next: string, to_end: string, back: string, hint: string, nearby: number }} Told
  * @typedef {object} Run The calls of crates/wasm/src/simulation/tour.rs.
  * @property {(ofStory: boolean, lang?: string) => Told} [figureTour] Earlier engines lack it.
  * @property {(way: number, stops: number) => number} figureRate
@@ -40,6 +40,8 @@ export class Tour {
   /** @type {{ run: Run, lang: string | undefined, told: Told } | undefined} */
   #source;
   #clock = { time: 0, end: 0, isPlaying: false };
+  /** @type {Stop[]} The stops that are laid out and marked: those near the instant shown. */
+  #listed = [];
   #isBegun = false;
   /** Whether it goes on by itself, once the words of a stop have been read. */
   #isAutomatic = false;
@@ -63,7 +65,6 @@ export class Tour {
     this.#source = run && told && { run, lang, told };
     this.#isBegun = this.#isAutomatic = false;
     this.hasNotes = Boolean(told?.stops.length);
-    this.marks.replaceChildren(...(told?.stops ?? []).map(() => make("i", "")));
     this.#list();
   }
 
@@ -107,23 +108,31 @@ export class Tour {
     clearTimeout(this.#timer);
     if (!this.#source || this.row.hidden) return;
     const { stops, from_start, next, to_end, hint } = this.#source.told;
-    const shown = stops.findIndex(({ time }) => time === clock.time);
-    stops.forEach((_, index) => this.#stops.children[index].classList.toggle("shown", index === shown));
+    if (this.#nearby[0] !== this.#listed[0]) this.#list();
+    const shown = this.#listed.findIndex(({ time }) => time === clock.time);
+    this.#listed.forEach((_, index) => this.#stops.children[index].classList.toggle("shown", index === shown));
     this.#hint.textContent = hint;
     this.#hint.classList.toggle("shown", shown < 0 && !clock.isPlaying && !this.isUnderWay);
     this.#back.ariaDisabled = stops[0].time < clock.time ? null : "true";
     const onwards = stops.some(({ time }) => time > clock.time) ? next : to_end;
     const resting = this.isUnderWay ? onwards : from_start;
     this.#go.textContent = clock.isPlaying ? pause : resting;
-    this.#placeMarks(stops, chart);
+    this.#placeMarks(this.#listed, chart);
     if (this.#isAutomatic && shown >= 0 && !clock.isPlaying && this.isUnderWay) {
-      this.#timer = setTimeout(() => this.go(true), stops[shown].stays / 1e3);
+      this.#timer = setTimeout(() => this.go(true), this.#listed[shown].stays / 1e3);
     }
   }
 
-  /** All stops lie in one place, so that the longest decides its height and nothing moves. */
+  get #nearby() {
+    const { stops = [], nearby = stops.length } = this.#source?.told ?? {};
+    const next = stops.findLastIndex(({ time }) => time < this.#clock.time) + 1;
+    return stops.slice(0, Math.max(next + nearby / 2, nearby)).slice(-nearby);
+  }
+
+  /** The stops lie in one place, so that the longest decides its height and nothing moves. */
   #list() {
-    const { stops = [], back = "" } = this.#source?.told ?? {};
+    const [stops, back] = [(this.#listed = this.#nearby), this.#source?.told.back ?? ""];
+    this.marks.replaceChildren(...(this.hasNotes ? stops : []).map(() => make("i", "")));
     const paragraphs = stops.map(({ label, text }) => {
       const paragraph = make("p", text);
       paragraph.prepend(make("small", label));

@@ -1,12 +1,17 @@
-//! Internal, and no part of the package's interface: what the control of `<high-water>` asks for.
+//! Internal, and no part of the package's interface: what `<high-water>` asks about a script.
 
 use crate::refusal::Refusal;
 use crate::{argument, to_js};
-use highwater_scenario::Lang;
+use highwater_explain::message::figures::count;
 use highwater_scenario::edit::figure::{self, Choice};
+use highwater_scenario::{Diagnostic, Lang, compile, text};
 use js_sys::{JsString, Number};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
+
+/// A figure lists so many problems, and quotes so many characters of each one's line.
+const PROBLEMS_MAX: usize = 10;
+const QUOTED_MAX: usize = 200;
 
 #[derive(Serialize)]
 struct Chosen {
@@ -16,6 +21,24 @@ struct Chosen {
     headings: Vec<String>,
     scripts: Vec<String>,
     written: usize,
+}
+
+/// The first problems of a script, each below its line, and the number of the others.
+#[wasm_bindgen(js_name = figureProblems, skip_typescript)]
+pub fn problems(script: JsString, lang: Option<JsString>) -> Result<String, JsValue> {
+    let (script, lang) = (argument::text(script)?, argument::lang(lang)?);
+    let compiled = compile(&script);
+    let told = |found: &Diagnostic| {
+        let line = text::lines(&script).nth(found.start.line as usize - 1);
+        let quoted =
+            String::from_iter(line.map_or("", |it| it.text).trim().chars().take(QUOTED_MAX));
+        let help = found.help(lang).map_or_else(String::new, |help| format!(": {help}"));
+        format!("{quoted}\n→ {}{help}", found.message(lang)).trim_start().to_owned()
+    };
+    let mut lines = Vec::from_iter(compiled.first_problems(PROBLEMS_MAX).into_iter().map(told));
+    let rest = (compiled.problem_count() - lines.len()) as u64;
+    lines.extend((rest > 0).then(|| highwater_words::page(lang).not_listed(&count(rest))));
+    Ok(lines.join("\n"))
 }
 
 /// See [`figure::choose`].

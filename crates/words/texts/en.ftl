@@ -227,6 +227,8 @@ page-problem-count =
 # $line, $column
 page-problem-at = Line { $line }, column { $column }
 page-not-run-yet = Not run yet
+page-not-listed = { $count } more not shown
+page-problems-unlisted = Further problems that are not marked: { $count }
 page-no-run = This script has errors and cannot run.
 page-no-run-here = Open it in the playground to fix them.
 page-severity-error = Error
@@ -446,6 +448,8 @@ page-partitions-shown = { $first } to { $last } of { $all }
 page-partitions-before = Previous partitions
 page-partitions-after = Next partitions
 page-partitions-none = No partition matches.
+# $name, $first, $last
+page-partition-unknown = There is no partition “{ $name }”. Try { $first } to { $last }.
 page-broker = broker { $id }
 page-controller = controller
 page-high-watermark = high watermark
@@ -6438,6 +6442,8 @@ tour-next-step = Next step
 tour-to-end = Play to the end
 tour-back = Back
 tour-notes = Play from the start to read the author's notes.
+# $near, $all
+tour-nearby = Only the nearest { $near } of { $all } notes are marked.
 tour-steps = Play from the start to see what happened, step by step.
 
 sandbox-tasks = Can you…

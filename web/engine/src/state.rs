@@ -331,7 +331,9 @@ impl State {
             Msg::Desk(desk) => self.show_desk(desk),
             Msg::Play(fragment) => self.play_brought(&fragment),
             Msg::Moment(time, _) => self.seek(time),
-            Msg::ChooseCompared(name) => self.comparison.chosen = self.find_partition(&name),
+            Msg::ChooseCompared(name) => {
+                self.comparison.chosen = self.find_partition(&name).or(self.comparison.chosen);
+            }
             Msg::Compare => self.compare(),
             Msg::StopComparing => self.leave_comparison(Stage::Done),
             Msg::FindLosses(failures, alone) => self.find_losses(&failures, alone),

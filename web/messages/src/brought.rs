@@ -51,6 +51,8 @@ pub struct Answer {
     pub partitions: Vec<String>,
     /// The names and the texts of the files that can be edited.
     pub files: Vec<(String, String)>,
+    /// For each text that was pasted: its name, and the name to save it under.
+    pub saved_names: Vec<(String, String)>,
     /// What to compare after a patch, such as the number of findings.
     pub counts: Vec<(String, usize)>,
     pub patch: Option<Patch>,

@@ -58,7 +58,9 @@ impl Reading {
         {
             return Heard::Script(link);
         }
-        let answer = pasted.unwrap_or_else(|| setup::answer(inputs, lang));
+        let mut answer = pasted.unwrap_or_else(|| setup::answer(inputs, lang));
+        let saved = |it: &Input| (it.name.to_owned(), format!("{}.{}", it.name, setup::ending(it)));
+        answer.saved_names = inputs.iter().filter(|it| is_pasted(it, lang)).map(saved).collect();
         // A client's log has no line about an incident, but it can have errors.
         let says_more = |logs: &Answer| match answer.subject {
             Subject::Setup => true,

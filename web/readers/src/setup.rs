@@ -3,7 +3,7 @@
 use crate::{fragment, is_own, is_pasted, lookup};
 use highwater_import::drill::{DrillChange, DrillFinding, DrillReport, DrillResult, Options};
 use highwater_import::survey::{self, Source, Survey};
-use highwater_import::{Failure, Input, Problem};
+use highwater_import::{Failure, Format, Input, Problem};
 use highwater_scenario::link;
 use highwater_web_messages::brought::{Action, Answer, Does, Item, Patch, Place, Section, Subject};
 use highwater_words::{Lang, texts};
@@ -45,6 +45,25 @@ pub fn answer(all: &[Input], lang: Lang) -> Answer {
     answer.further.splice(..0, steps);
     answer.further.extend(Section::of("", true, later.into_iter().collect()));
     Answer { next: apply.or(open), ..answer }
+}
+
+/// The usual ending of a file with this text.
+pub fn ending(input: &Input) -> &'static str {
+    let read = highwater_import::read(&[*input], None);
+    let mut lines = input.text.lines().map(str::trim);
+    let first = lines.find(|it| !it.is_empty() && !it.starts_with('#')).unwrap_or_default();
+    match read.files.first().and_then(|it| it.format) {
+        _ if first.starts_with('{') && !first.starts_with("{{") => "json",
+        Some(Format::Properties | Format::SpringProperties) => "properties",
+        Some(Format::Quarkus | Format::Msk) if first.contains('=') => "properties",
+        Some(Format::Compose | Format::Kubernetes | Format::Strimzi | Format::HelmValues) => "yml",
+        Some(Format::SpringYaml | Format::Quarkus | Format::Msk) => "yml",
+        Some(Format::Terraform) => "tf",
+        Some(Format::Commands) => "sh",
+        Some(Format::Variables) => "env",
+        Some(Format::Script) => "hw",
+        _ => "txt",
+    }
 }
 
 /// The only setup as a script, with an example of a failure.

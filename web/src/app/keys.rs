@@ -98,9 +98,10 @@ fn pressed(event: &KeyboardEvent) -> Option<Msg> {
         return None;
     }
     if event.ctrl_key() || event.meta_key() {
+        // The letter's case says nothing: a Mac ignores Shift with Cmd, and Caps Lock may be on.
         return match (event.key().as_str(), event.shift_key()) {
-            ("z", false) => Some(Msg::Undo),
-            ("Z", true) | ("y", false) => Some(Msg::Redo),
+            ("z" | "Z", false) => Some(Msg::Undo),
+            ("z" | "Z", true) | ("y" | "Y", false) => Some(Msg::Redo),
             _ => None,
         };
     }

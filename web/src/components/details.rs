@@ -2,13 +2,14 @@
 //! script's own expectations and Kafka's guarantees.
 
 use super::groups::GroupTable;
-use super::prose;
 use super::verdict::sign;
+use super::{ITEMS_MAX, first_items, prose};
 use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::count;
 use crate::view::{Expectation, Fate, Guarantee, Query, VerdictPart, VerdictView, View};
+use highwater_protocol::order;
 use yew::prelude::*;
 
 #[component]
@@ -21,6 +22,12 @@ pub fn Details() -> Html {
     let held = (expected - failed).to_string();
     let rolling = highwater_words::verdict(ui.lang).roll;
     let item = |words: &String| html! { <li>{ prose(words) }</li> };
+    // A list that is cut begins with those that fail.
+    let mut expectations = Vec::from_iter(&verdict.expectations);
+    if expected > ITEMS_MAX {
+        order::sort_by_key(&mut expectations, |it| it.observed.is_none());
+    }
+    let mut expectations = expectations.into_iter().map(|it| expectation(&ui, it, x));
     html! {
         <section class="details" tabindex="0" aria-label={x.details} data-testid="details"
             data-finished="true">
@@ -34,14 +41,14 @@ pub fn Details() -> Html {
             }
             if !verdict.restarts.is_empty() {
                 <h2 data-testid="restarts">{ rolling }</h2>
-                <ul>{ for verdict.restarts.iter().map(item) }</ul>
+                <ul>{ first_items(&mut verdict.restarts.iter().map(item), x) }</ul>
             }
             if expected > 0 {
                 <h2 data-testid="expectations" data-held={held.clone()}
                     data-expected={of_expected.clone()}>
                     { x.expect_summary(&held, &of_expected) }
                 </h2>
-                <ul>{ for verdict.expectations.iter().map(|e| expectation(&ui, e, x)) }</ul>
+                <ul>{ first_items(&mut expectations, x) }</ul>
             }
             <Guarantees />
         </section>

@@ -11,7 +11,8 @@ use crate::i18n::{self, Lang};
 use crate::msg::Msg;
 use crate::shared::Shared;
 use crate::store::{Store, Ui, use_store, use_ui, use_view};
-use crate::view::{Fold, LineRole, Problem, Query, View};
+use crate::text::count;
+use crate::view::{Fold, LineRole, Problem, Problems, Query, View};
 use answers::{answers, message, object, strings};
 use std::cell::{Cell, RefCell};
 use wasm_bindgen::{JsCast, JsValue};
@@ -204,14 +205,12 @@ pub fn Editor(props: &EditorProps) -> Html {
             props.port.fold();
         }
     }
-    let (problems, unfinished, link_length) = match &*problems {
-        View::Problems(found) => (&found.list[..], found.unfinished, found.link_length),
-        _ => (&[][..], None, None),
-    };
-    let status = head::status(&ui, problems, unfinished, x);
+    let none = Problems::default();
+    let found = if let View::Problems(found) = &*problems { found } else { &none };
+    let status = head::status(&ui, found, x);
     let html = plain.map(|(html, _)| Html::from_html_unchecked(html.clone().into()));
     html! {
-        <div class="writing" data-testid="problems" data-count={problems.len().to_string()}>
+        <div class="writing" data-testid="problems" data-count={found.count().to_string()}>
             { head::head(&ui, status, plain.map_or(steps, |it| it.1), props.settings, x) }
             <div class="editor">
                 <textarea ref={field} aria-label={x.script_label}
@@ -221,9 +220,12 @@ pub fn Editor(props: &EditorProps) -> Html {
                 <div class="host" ref={host} data-testid="editor"></div>
             </div>
             if plain.is_some() {
-                <ol class="problems">{ for problems.iter().map(|it| problem(&ui, it, x)) }</ol>
+                <ol class="problems">{ for found.list.iter().map(|it| problem(&ui, it, x)) }</ol>
             }
-            if let Some(length) = link_length {
+            if let Some(rest) = found.unlisted {
+                <small>{ x.problems_unlisted(&count(rest as u64)) }</small>
+            }
+            if let Some(length) = found.link_length {
                 <small>{ x.link_length(&length.to_string()) }</small>
             }
         </div>

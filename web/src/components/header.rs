@@ -5,7 +5,7 @@ use super::icon::icon;
 use super::more;
 use super::preset_menu::PresetMenu;
 use super::share_menu::{SharePanel, other_formats};
-use crate::browser::{address, dom};
+use crate::browser::{address, dom, single};
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{Desk, Msg, Overlay};
 use crate::store::Ui;
@@ -45,8 +45,10 @@ pub fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
                 <PresetMenu {name} open={open == Some(&Overlay::Presets)} />
             }
             <span class="grow"></span>
-            <a class="button quiet wide" href={x.article_address} title={x.article_help}
-                data-testid="article">{ x.article }</a>
+            if !single::is_open() {
+                <a class="button quiet wide" href={x.article_address} title={x.article_help}
+                    data-testid="article">{ x.article }</a>
+            }
             if !page.is_told {
                 <button class="quiet wide" onclick={ui.say(Msg::Desk(Desk::Brought))}
                     data-testid="check-setup">{ x.check_setup }</button>

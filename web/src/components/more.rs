@@ -5,6 +5,7 @@ use super::dropdown::{Item, Row, command};
 use super::losses::LossesPanel;
 use super::sweep::SweepPanel;
 use super::views;
+use crate::browser::single;
 use crate::i18n::{self, Texts};
 use crate::msg::{Desk, Msg, Overlay, Tab, Theme};
 use crate::view::Page;
@@ -24,7 +25,8 @@ pub fn rows(page: &Page, is_narrow: bool) -> Vec<Row> {
             rows.push(Row::Item(Item::new("Undo", [x.undo, ""], Msg::Undo)));
         }
         let check = command("first-setup", [x.check_setup, ""], Msg::Desk(Desk::Brought));
-        rows.extend([Row::Link(x.article, x.article_address), check, Row::Line]);
+        rows.extend((!single::is_open()).then_some(Row::Link(x.article, x.article_address)));
+        rows.extend([check, Row::Line]);
     }
     let groups = [(x.more_look, looks(page, x)), (x.more_experiment, experiments(page, x))];
     for (heading, group) in groups {

@@ -186,7 +186,7 @@ fn key(event: &KeyboardEvent, list: &NodeRef, field: &NodeRef, choose_first: &Ca
     // The keys of the page do not work in here.
     event.stop_propagation();
     let handled = match &*key {
-        "Enter" if in_field && !event.is_composing() => {
+        "Enter" if in_field => {
             choose_first.emit(());
             true
         }

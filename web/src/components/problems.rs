@@ -1,6 +1,6 @@
 //! What is wrong with the script, as a list. The full editor shows each under its line instead.
 
-use super::prose;
+use super::{prose, unlisted};
 use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
@@ -38,7 +38,9 @@ pub fn NoRun() -> Html {
         <section class="panel problems" data-testid="no-run">
             <p class="summary" role="alert">{ x.no_run }</p>
             if ui.embed { <p class="summary">{ x.no_run_here }</p> }
-            <ol>{ for found.list.iter().map(one) }</ol>
+            <ol>
+                { for found.list.iter().map(one) }{ unlisted(found.unlisted.unwrap_or(0), x) }
+            </ol>
         </section>
     }
 }

@@ -3,7 +3,9 @@
 mod row;
 
 use super::release::Release;
+use super::{ITEMS_MAX, unlisted};
 use crate::browser::dom;
+use crate::i18n::Texts;
 use crate::msg::{Msg, Owner};
 use crate::store::{use_ui, use_view};
 use crate::view::{Query, Refused, SettingGroup, View};
@@ -84,7 +86,20 @@ pub fn Settings(props: &SettingsProps) -> Html {
                 placeholder={x.settings_find} data-testid="find-setting" />
             <p class="muted" role="status">{ status }</p>
             if shown.is_broken && shown.groups.is_empty() { <Release /> }
-            <div>{ for shown.groups.iter().map(group) }</div>
+            { first_groups(&shown.groups, &group, x) }
         </section>
+    }
+}
+
+/// The first parts and the cluster itself, and the number of the others.
+fn first_groups(all: &[SettingGroup], draw: &dyn Fn(&SettingGroup) -> Html, x: &Texts) -> Html {
+    let is_listed = |it: &(usize, &SettingGroup)| it.0 < ITEMS_MAX || it.1.owner == Owner::Cluster;
+    let listed = Vec::from_iter(all.iter().enumerate().filter(is_listed).map(|it| draw(it.1)));
+    let rest = all.len() - listed.len();
+    html! {
+        <>
+            <div>{ for listed }</div>
+            if rest > 0 { <ul>{ unlisted(rest, x) }</ul> }
+        </>
     }
 }

@@ -123,8 +123,7 @@ fn TextField(props: &TextFieldProps) -> Html {
         Msg::Write(field, kept)
     });
     let onkeydown = ui.maybe(|event: KeyboardEvent| {
-        // While Chinese is being composed, Enter chooses characters.
-        let is_done = event.key() == "Enter" && !event.is_composing();
+        let is_done = event.key() == "Enter";
         is_done.then(|| event.prevent_default()).map(|()| Msg::Open(None))
     });
     html! {

@@ -32,7 +32,8 @@ pub struct Completion {
     pub detail: String,
 }
 
-/// What may stand at the byte offset. Nothing within a comment or a text, or after a whole word.
+/// What may stand at the byte offset. Nothing within a comment or a text, after a whole word, or
+/// within a name that the line introduces.
 pub fn complete(text: &str, offset: usize, lang: Lang) -> Vec<Completion> {
     let offset = floor_char_boundary(text, offset);
     let (start, line) = line_at(text, offset);
@@ -48,7 +49,11 @@ pub fn complete(text: &str, offset: usize, lang: Lang) -> Vec<Completion> {
     let (tokens, said): (Vec<Token>, Vec<&str>) = tokens.into_iter().unzip();
     let script = parse(text).0;
     let offers = Offers { text, script: &script, said: &said, start, lang };
-    let mut found = Vec::from_iter(next(text, &tokens).iter().flat_map(|it| offers.of(it)));
+    let mut wanted = next(text, &tokens);
+    if !prefix.is_empty() || text[offset..].starts_with(|own: char| !own.is_whitespace()) {
+        wanted.retain(|it| !offers.is_invented(it));
+    }
+    let mut found = Vec::from_iter(wanted.iter().flat_map(|it| offers.of(it)));
     // Otherwise Enter would turn `controller` into `controllers`.
     if found.iter().any(|it| it.label == prefix && it.kind != CompletionKind::Key) {
         return Vec::new();

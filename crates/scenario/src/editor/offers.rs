@@ -7,6 +7,7 @@ use super::CompletionKind;
 use super::hover::{describe, help_of};
 use crate::ast::{Comparison, Measure, Script, Statement};
 use crate::diagnostic::{Lang, Thing, Wanted};
+use crate::keys::{self, Kind};
 use crate::literal::Duration;
 use crate::parse::{ACTION_WORDS, NODE_WORDS, Next, STATEMENT_WORDS};
 
@@ -37,6 +38,18 @@ impl Offers<'_> {
             Next::Name(thing) => self.names(*thing),
             Next::Setting => self.keys(),
             Next::Value(key) => self.values(key),
+        }
+    }
+
+    /// Whether the writer chooses this word freely, so that no start of it is unfinished.
+    pub fn is_invented(&self, next: &Next) -> bool {
+        match next {
+            Next::Wanted(Wanted::Name) => !["expect", "ask"].contains(&self.verb()),
+            Next::Value(key) if ["topic", "input"].contains(&&**key) => false,
+            Next::Value(key) => {
+                keys::find(key).is_some_and(|it| matches!(it.kind, Kind::Text | Kind::Names { .. }))
+            }
+            _ => false,
         }
     }
 

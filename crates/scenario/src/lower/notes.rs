@@ -4,17 +4,18 @@ use super::Lowering;
 use crate::ast::Statement;
 use crate::diagnostic::Problem;
 use highwater_protocol::Time;
+use std::collections::BTreeMap;
 
 impl Lowering<'_> {
     pub(super) fn check_notes(&mut self, end: Time) {
-        let mut seen: Vec<(u64, u32)> = Vec::new();
+        let mut seen = BTreeMap::new();
         for (line, statement) in self.statements.clone() {
             let Statement::Note { time, .. } = statement else { continue };
             let micros = time.value.micros;
-            match seen.iter().find(|(other, _)| *other == micros) {
-                Some(&(_, line)) => self.report(time.span, Problem::SecondNote { line }),
+            match seen.get(&micros) {
+                Some(&line) => self.report(time.span, Problem::SecondNote { line }),
                 None if micros > end.0 => self.report(time.span, Problem::AfterEnd),
-                None => seen.push((micros, line)),
+                None => _ = seen.insert(micros, line),
             }
         }
     }

@@ -26,7 +26,9 @@ struct Tour {
     next: &'static str,
     to_end: &'static str,
     back: &'static str,
-    hint: &'static str,
+    hint: String,
+    /// The most stops to lay out at a time.
+    nearby: usize,
 }
 
 #[wasm_bindgen]
@@ -38,9 +40,12 @@ impl Simulation {
         let lang = argument::lang(lang)?;
         let x = highwater_words::tour(lang);
         let (stops, next, hint) = match of_story {
-            true => (tour::of_story(self.verdict(lang).story(), lang), x.next_step, x.steps),
+            true => {
+                (tour::of_story(self.verdict(lang).story(), lang), x.next_step, x.steps.to_owned())
+            }
             false => {
-                (tour::of_notes(&notes::of(&self.text, &self.plan), lang), x.next_note, x.notes)
+                let notes = notes::of(&self.text, &self.plan);
+                (tour::of_notes(&notes, lang), x.next_note, tour::hint(notes.len(), lang))
             }
         };
         let told = |Stop { time, label, text }| Told {
@@ -51,7 +56,7 @@ impl Simulation {
         };
         let stops = stops.into_iter().map(told).collect();
         let (from_start, to_end, back) = (x.from_start, x.to_end, x.back);
-        Ok(to_js(&Tour { stops, from_start, next, to_end, back, hint }))
+        Ok(to_js(&Tour { stops, from_start, next, to_end, back, hint, nearby: tour::NEARBY }))
     }
 
     /// See [`tour::rate`].

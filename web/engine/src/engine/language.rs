@@ -4,7 +4,7 @@
 use super::Script;
 use crate::i18n::{self, Lang};
 use crate::view::{Completions, Hover, Section};
-use highwater_scenario::editor;
+use highwater_scenario::editor::{self, CompletionKind};
 use highwater_scenario::span::{byte_offset, utf16_offset};
 
 /// What may stand at a place. At the end of a line, a word comes with the space that leads on.
@@ -13,11 +13,13 @@ pub fn complete(text: &str, at: u32, lang: Lang) -> Option<Completions> {
     let range = options.first()?.range.clone();
     let is_last = text[range.end..].chars().next().is_none_or(|next| next == '\n');
     let gap = if text[..range.start].ends_with(['>', ']', '"']) { " " } else { "" };
+    let are_names = options[0].kind == CompletionKind::Name;
     let options = options.into_iter().map(|option| {
         let space = if is_last && !option.insert.ends_with('=') { " " } else { "" };
         [option.label, format!("{gap}{}{space}", option.insert), option.detail]
     });
-    Some(Completions { from: utf16_offset(text, range.start) as u32, options: options.collect() })
+    let from = utf16_offset(text, range.start) as u32;
+    Some(Completions { from, options: options.collect(), are_names })
 }
 
 /// The help on the word at a place.

@@ -9,8 +9,8 @@ use highwater_scenario::span::utf16_offset;
 use highwater_scenario::{Compiled, Diagnostic, Plan, Severity, compile, edit};
 use std::rc::Rc;
 
-/// A text with more problems is hardly a script, and gets no repairs.
-const REPAIRS_MAX: usize = 100;
+/// A text with more problems is hardly a script. It gets no repairs, and the others are counted.
+const PROBLEMS_MAX: usize = 100;
 
 pub struct Script {
     text: String,
@@ -71,7 +71,7 @@ impl Script {
 
     fn repair_of(&self, found: &Diagnostic) -> Option<String> {
         // Each repair is a copy of the text.
-        let is_few = self.compiled.diagnostics.len() <= REPAIRS_MAX;
+        let is_few = self.compiled.diagnostics.len() <= PROBLEMS_MAX;
         is_few.then(|| edit::repaired(&self.text, &self.compiled.script, found))?
     }
 
@@ -83,7 +83,12 @@ impl Script {
         there.find_map(|found| self.repair_of(found))
     }
 
-    /// What is wrong, in the order of the text.
+    /// How many problems [`Script::problems`] leaves out, if any.
+    pub fn unlisted_problems(&self) -> Option<usize> {
+        self.compiled.problem_count().checked_sub(PROBLEMS_MAX).filter(|count| *count > 0)
+    }
+
+    /// The first problems, in the order of the text.
     pub fn problems(&self, lang: Lang) -> Vec<Problem> {
         if self.is_blank() {
             return Vec::new();
@@ -100,7 +105,7 @@ impl Script {
             help: found.help(lang),
             has_repair: self.repair_of(found).is_some(),
         };
-        self.compiled.diagnostics.iter().map(problem).collect()
+        self.compiled.first_problems(PROBLEMS_MAX).into_iter().map(problem).collect()
     }
 }
 

@@ -4,7 +4,7 @@ use super::values::values;
 use crate::view::Fold;
 use highwater_scenario::editor::{self, TokenClass};
 use highwater_scenario::parse;
-use highwater_scenario::span::utf16_ranges;
+use highwater_scenario::span::{floor_char_boundary, utf16_ranges};
 use std::fmt::Write as _;
 use std::ops::Range;
 
@@ -12,6 +12,10 @@ use std::ops::Range;
 const CHOICE: u32 = 10;
 const AMOUNT: u32 = 11;
 const TIME: u32 = 12;
+
+/// No screen shows more of a script before the full editor has come.
+const PLAIN_LINES_MAX: usize = 200;
+const PLAIN_BYTES_MAX: usize = 10_000;
 
 /// Only these actions stand out.
 const FAULTS: &str =
@@ -42,8 +46,10 @@ pub fn highlight(text: &str) -> Vec<u32> {
     all.flat_map(|(range, kind)| [range.start as u32, range.end as u32, kind]).collect()
 }
 
-/// The script as the full editor is going to show it.
+/// The start of the script as the full editor is going to show it.
 pub fn plain_html(text: &str, folds: &[Fold; 2]) -> String {
+    let lines: usize = text.split_inclusive('\n').take(PLAIN_LINES_MAX).map(str::len).sum();
+    let text = &text[..floor_char_boundary(text, lines.min(PLAIN_BYTES_MAX))];
     let escaped = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;");
     let label = |fold: &Fold| match &*fold.label {
         "" => String::new(),

@@ -185,6 +185,9 @@ impl Value {
     /// If the script couldn't run afterwards.
     pub fn change(&self, script: &Script, new: &str) -> Result<Change, Refusal> {
         let mut replacements = vec![Replacement { range: self.range.clone(), text: new.into() }];
+        if self.key == "broker" {
+            replacements.extend(edit::moved_along(script.lines_read(), self.range.start, new));
+        }
         let source = source(script);
         if let Some(control) = self.nodes() {
             return source.map_or(Ok(Change::default()), |it| it.set(control, "", new));

@@ -42,6 +42,7 @@ impl State {
         let (list, waiting) = self.sorted_problems();
         View::Problems(Problems {
             list,
+            unlisted: self.script.unlisted_problems(),
             unfinished: waiting.iter().find(|it| it.error).map(|it| (it.line, it.column)),
             // Many programs cut longer links.
             link_length: self.link_length().filter(|length| *length > 2_000),

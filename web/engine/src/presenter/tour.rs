@@ -2,7 +2,7 @@
 
 use crate::state::State;
 use crate::view::{Tour, TourStop, View};
-use highwater_explain::tour::Stop;
+use highwater_explain::tour::{self, Stop};
 
 impl State {
     /// Nothing if the run has no notes and isn't told.
@@ -11,7 +11,8 @@ impl State {
         if stops.is_empty() && !self.tour.is_told {
             return View::Nothing;
         }
-        let has_notes = self.done.as_ref().is_some_and(|done| !done.notes().is_empty());
+        let notes = self.done.as_ref().map_or(0, |done| done.notes().len());
+        let has_notes = notes > 0;
         let (is_playing, is_on_tour) = (self.playing.is_some(), self.is_on_tour());
         let go = match stops.iter().any(|stop| stop.time > self.time) {
             _ if is_playing => self.texts().pause,
@@ -21,9 +22,9 @@ impl State {
             false => x.to_end,
         };
         let hint = match has_notes {
-            _ if is_playing || is_on_tour || stops.is_empty() => "",
-            true => x.notes,
-            false => x.steps,
+            _ if is_playing || is_on_tour || stops.is_empty() => String::new(),
+            true => tour::hint(notes, self.lang),
+            false => x.steps.to_owned(),
         };
         let stop = |Stop { time, label, text }| TourStop { time, label, text };
         View::Tour(Tour {
@@ -31,7 +32,7 @@ impl State {
             can_go_back: stops.iter().any(|stop| stop.time < self.time),
             stops: stops.into_iter().map(stop).collect(),
             has_notes,
-            hint: hint.to_owned(),
+            hint,
             go: go.to_owned(),
             is_playing,
         })

@@ -27,8 +27,28 @@ impl State {
         }
     }
 
-    pub(super) fn find_partition(&self, name: &str) -> Option<PartitionId> {
-        self.done.as_ref()?.roster.find_partition(name.trim())
+    /// Takes `orders/17`, Kafka's `orders-17`, `orders` for its first partition, and `17` in the
+    /// topic shown. If there is none, a note says which there are.
+    pub(super) fn find_partition(&mut self, name: &str) -> Option<PartitionId> {
+        let (name, shown) = (name.trim(), self.topic_shown()?);
+        let roster = &self.done.as_ref().filter(|_| !name.is_empty())?.roster;
+        let (topic, number) = name.rsplit_once(['/', '-']).unwrap_or((name, ""));
+        let spellings = [
+            name.to_owned(),
+            format!("{shown}/{name}"),
+            format!("{name}/0"),
+            format!("{topic}/{number}"),
+        ];
+        let found = spellings.iter().find_map(|it| roster.find_partition(it));
+        if found.is_none() {
+            let is_known = roster.find_partition(&format!("{topic}/0")).is_some();
+            let start = format!("{}/", if is_known { topic } else { &shown });
+            let all = roster.partitions_with(&start).map(|id| roster.partition(id));
+            let last = all.filter(|it| it.starts_with(&start)).last()?;
+            let words = self.texts().partition_unknown(name, &format!("{start}0"), last);
+            self.say(words, false);
+        }
+        found
     }
 
     /// The reader chooses a language.

@@ -42,6 +42,7 @@ impl State {
 
     /// Writes another value in place of one in the script, or says why not.
     pub(super) fn choose_value(&mut self, place: u32, value: &str) {
+        self.overlay.take_if(|it| matches!(it, Overlay::Fault(_)));
         self.write_or_say(&|script, lang| engine::chosen(script, place, value, lang));
     }
 

@@ -10,6 +10,7 @@ mod consequences;
 mod controls;
 mod dead_ends;
 mod keeping;
+mod large;
 mod links;
 mod listing;
 #[cfg(not(target_arch = "wasm32"))]

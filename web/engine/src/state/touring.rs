@@ -52,7 +52,7 @@ impl State {
         }
     }
 
-    /// The author's notes. A narrated run without any stops at the steps of its story.
+    /// The author's nearby notes. A narrated run without any stops at the steps of its story.
     pub fn stops(&self) -> Vec<Stop> {
         match self.done.as_ref().filter(|_| !self.lessons.is_guessing()) {
             Some(done) if done.notes().is_empty() && self.tour.is_told => done.steps(self.lang),
@@ -61,12 +61,16 @@ impl State {
         }
     }
 
-    /// The stops at the notes. One that the earlier run of a comparison has too may no longer be
-    /// true, so its label says that.
+    /// The stops at the notes near the instant shown. One that the earlier run of a comparison has
+    /// too may no longer be true, so its label says that.
     pub(super) fn notes_of(&self, done: &Done) -> Vec<Stop> {
         let earlier = self.before.contrasted.as_ref().map_or(&[][..], |it| it.earlier.notes());
-        let mut stops = tour::of_notes(done.notes(), self.lang);
-        for (stop, _) in stops.iter_mut().zip(done.notes()).filter(|own| earlier.contains(own.1)) {
+        let is_older = |stop: &&mut Stop| {
+            let found = earlier.binary_search_by_key(&stop.time, |note| note.time);
+            found.is_ok_and(|place| earlier[place].text == stop.text)
+        };
+        let mut stops = tour::of_notes_near(done.notes(), self.time, self.lang);
+        for stop in stops.iter_mut().filter(is_older) {
             stop.label = highwater_words::tour(self.lang).older(&stop.label);
         }
         stops
@@ -106,8 +110,9 @@ impl State {
         if self.playing.is_some() || self.done.is_none() {
             return self.pause();
         }
-        let (stops, begins) = (self.stops(), !self.is_on_tour());
+        let begins = !self.is_on_tour();
         self.seek(if begins { Time::ZERO } else { self.time });
+        let stops = self.stops();
         let mut times = stops.iter().map(|stop| stop.time);
         let goal = times.find(|time| begins || *time > self.time).unwrap_or(self.horizon());
         self.tour.is_begun = true;

@@ -1,12 +1,12 @@
 // The list of what may follow. It opens by itself, so Enter takes an entry only once the reader has begun or chosen it.
-import { acceptCompletion, autocompletion, completionStatus, currentCompletions, selectedCompletionIndex, setSelectedCompletion } from "@codemirror/autocomplete";
+import { acceptCompletion, autocompletion, closeCompletion, completionStatus, currentCompletions, selectedCompletionIndex, setSelectedCompletion } from "@codemirror/autocomplete";
 import { Prec } from "@codemirror/state";
 import { ViewPlugin, keymap } from "@codemirror/view";
-import { element, prose } from "./parts.js";
+import { byPage, element, prose } from "./parts.js";
 
 /**
  * @typedef {import("@codemirror/view").EditorView} EditorView
- * @typedef {{label: string, apply: string, help: string}} Option
+ * @typedef {{label: string, apply: string, help: string, isName: boolean}} Option
  * @typedef {(text: string, place: number) => Promise<{from: number, options: Option[]} | null>} Ask
  */
 
@@ -19,10 +19,10 @@ const [LIST_PX, LETTER_PX] = [460, 6.5];
  * @param {number} place The engine has put the likeliest first.
  * @returns {import("@codemirror/autocomplete").Completion}
  */
-function withHelp({ label, apply, help }, place) {
+function withHelp({ label, apply, help, isName }, place) {
   const width = label.length + new TextEncoder().encode(help).length;
   const info = width > Math.min(innerWidth, LIST_PX) / LETTER_PX ? () => element("div", {}, ...prose(help)) : undefined;
-  return { label, apply, sortText: String(place).padStart(4, "0"), detail: help.replaceAll("`", ""), info };
+  return { label, apply, type: isName ? "name" : undefined, sortText: String(place).padStart(4, "0"), detail: help.replaceAll("`", ""), info };
 }
 
 /** @param {Ask} ask */
@@ -51,14 +51,23 @@ function accept(view) {
   return acceptCompletion(view);
 }
 
-/** Selects the first entry when a word has been begun. A number may be whole already. */
+/** Selects the first entry when a word has been begun. A number or a name may be whole already. */
 const selectsBegun = ViewPlugin.define((view) => ({
   update() {
     queueMicrotask(() => {
       const { doc, selection: { main: { head } } } = view.state;
       const isBegun = /(^|[\s=])[a-z][^\s=]*$/i.test(doc.sliceString(doc.lineAt(head).from, head));
-      if (isBegun && hasNoSelection(view.state)) view.dispatch({ effects: setSelectedCompletion(0) });
+      const isName = currentCompletions(view.state)[0]?.type === "name";
+      if (isBegun && !isName && hasNoSelection(view.state)) view.dispatch({ effects: setSelectedCompletion(0) });
     });
+  },
+}));
+
+/** The steps of a drag count as typing, so that the history joins them. They ask for no list. */
+const closesForPage = ViewPlugin.define((view) => ({
+  /** @param {import("@codemirror/view").ViewUpdate} update */
+  update({ transactions }) {
+    if (transactions.some((it) => it.docChanged && it.annotation(byPage))) queueMicrotask(() => closeCompletion(view));
   },
 }));
 
@@ -91,5 +100,5 @@ export function completion(ask) {
   /** @param {import("@codemirror/autocomplete").Completion} taken */
   const leadsOn = (taken) => /[ =]$/.test(String(taken.apply));
   const list = autocompletion({ override: [source(ask)], icons: false, interactionDelay: 0, selectOnOpen: false, activateOnCompletion: leadsOn });
-  return [list, selectsBegun, tabCompletes()];
+  return [list, selectsBegun, closesForPage, tabCompletes()];
 }

@@ -30,7 +30,7 @@ function anyNumber({ key, steps, step }, popup, choose, slide) {
   field.onfocus = () => field.select();
   field.onkeydown = (event) => {
     const typed = field.value.replace(/[\s#]/g, "");
-    if (event.key !== "Enter" || event.isComposing || !typed) return;
+    if (event.key !== "Enter" || !typed) return;
     event.preventDefault();
     // A bare number keeps the unit.
     choose(/^[\d.]+$/.test(typed) ? steps[slider.valueAsNumber].replace(/^[\d.]+/, typed) : typed);

@@ -7,6 +7,8 @@ import { dataset, isEmbed, started } from "./visit.js";
 const used = new Promise((resolve) => {
   // Screen readers only click.
   for (const type of ["pointerover", "keydown", "click", "input", "scroll"]) addEventListener(type, resolve, { capture: true, once: true });
+  // Some only watch.
+  started.then(() => setTimeout(resolve, 2000));
 });
 
 dataset.loading = "";

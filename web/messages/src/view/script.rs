@@ -7,13 +7,21 @@ use crate::msg::{Control, Msg, Owner};
 use serde::{Deserialize, Serialize};
 
 /// The problems of the script, and its size.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Problems {
-    /// In the order of the text.
+    /// The first ones, in the order of the text.
     pub list: Vec<Problem>,
+    /// How many more there are, if any.
+    pub unlisted: Option<usize>,
     /// Line and column of the first error that waits until the reader has finished a line.
     pub unfinished: Option<(u32, u32)>,
     pub link_length: Option<usize>,
+}
+
+impl Problems {
+    pub fn count(&self) -> usize {
+        self.list.len() + self.unlisted.unwrap_or(0)
+    }
 }
 
 /// An error or warning, in the reader's language.
@@ -154,6 +162,8 @@ pub struct Completions {
     pub from: u32,
     /// Label, text to insert, and a short explanation.
     pub options: Vec<[String; 3]>,
+    /// Whether they are the script's names. What was typed may be one that it is still to get.
+    pub are_names: bool,
 }
 
 /// Help on a part of the script.

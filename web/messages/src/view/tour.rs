@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 pub use highwater_scenario::notes::NOTE_MAX;
 pub use highwater_scenario::title::TITLE_MAX;
 
-/// The notes of a run, or else the steps of its story.
+/// The notes near the instant shown, or else the steps of the run's story.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Tour {
     pub stops: Vec<TourStop>,

@@ -90,12 +90,13 @@ pub async fn add_tokens(answers: &Object, store: &Store, port: &Port) {
 fn answer_of(view: &View) -> JsValue {
     match view {
         View::Tokens(tokens) => Uint32Array::from(&tokens[..]).into(),
-        View::Completions(Completions { from, options }) => {
+        View::Completions(Completions { from, options, are_names }) => {
             let options = options.iter().map(|[label, insert, detail]| {
                 object(&[
                     ("label", label.into()),
                     ("apply", insert.into()),
                     ("help", detail.into()),
+                    ("isName", (*are_names).into()),
                 ])
             });
             let options: Array = options.collect();

@@ -3,15 +3,16 @@
 use crate::i18n::Texts;
 use crate::msg::Msg;
 use crate::store::Ui;
-use crate::view::Problem;
+use crate::text::count;
+use crate::view::Problems;
 use yew::prelude::*;
 
-/// Leads to the worst problem, whose line can be out of sight. If that is in an `unfinished` line,
+/// Leads to the worst problem, whose line can be out of sight. If that is in an unfinished line,
 /// it says that the run on screen is an earlier one.
-pub fn status(ui: &Ui, problems: &[Problem], unfinished: Option<(u32, u32)>, x: &Texts) -> Html {
-    let count = || x.problem_count(&problems.len().to_string());
-    let error = problems.iter().find(|it| it.error);
-    let (class, id, words, (line, column)) = match (error, unfinished, problems.first()) {
+pub fn status(ui: &Ui, found: &Problems, x: &Texts) -> Html {
+    let count = || x.problem_count(&count(found.count() as u64));
+    let error = found.list.iter().find(|it| it.error);
+    let (class, id, words, (line, column)) = match (error, found.unfinished, found.list.first()) {
         (Some(it), ..) => ("error", "problem-count", count(), (it.line, it.column)),
         (_, Some(place), _) => ("unfinished", "unfinished", x.not_run_yet.to_owned(), place),
         (.., Some(it)) => ("warning", "problem-count", count(), (it.line, it.column)),

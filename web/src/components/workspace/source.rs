@@ -65,7 +65,7 @@ fn field(own: &Workspace, lang: Lang) -> Html {
     // Enter ends a question. In a file, it begins the next line.
     let keys = move |event: KeyboardEvent| {
         let is_question = is_lookup || dom::value(&event).ends_with(['?', '？']);
-        if event.key() == "Enter" && !event.is_composing() && is_question {
+        if event.key() == "Enter" && is_question {
             event.prevent_default();
             take(&event);
         }
@@ -144,7 +144,9 @@ fn shown_file(own: &Workspace, lang: Lang) -> Html {
                 <button onclick={copy(&file, text, lang)} data-testid="copy-file">
                     { x.copy }
                 </button>
-                <button onclick={save(&file, text, lang)}>{ x.save }</button>
+                <button onclick={save(&file, text, lang)} data-testid="save-file">
+                    { x.save }
+                </button>
             </div>
             <div class="lines">
                 <div class="numbers" aria-hidden="true">{ for (1..=count).map(number) }</div>
@@ -172,12 +174,14 @@ pub fn copy(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
 }
 
 pub fn save(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
-    let (name, text) = (name.rsplit('/').next().unwrap_or(name).to_owned(), text.to_owned());
+    let (name, text) = (name.to_owned(), text.to_owned());
     changing(move |it| {
+        let pasted = it.answer.iter().flat_map(|it| &it.saved_names).find(|it| it.0 == name);
+        let name = pasted.map_or(name.rsplit('/').next().unwrap_or(&name), |it| &it.1);
         // With a type for text, browsers would add `.txt` to the name.
         let address =
             format!("data:application/octet-stream,{}", js_sys::encode_uri_component(&text));
-        if !picture::save(&address, &name) {
+        if !picture::save(&address, name) {
             it.status = i18n::texts(lang).file_by_hand.to_owned();
         }
     })

@@ -1,32 +1,39 @@
 //! The menu of a fault that is in the script.
 
-use super::rows::{button, heading, row, rule, submenu};
+use super::rows::{button, disabled, heading, row, rule, submenu};
 use super::{Menus, Rows};
 use crate::engine::{self, Fault};
 use crate::msg::{FaultChange, Msg, Overlay};
 use crate::presenter::label::{fault_label, label};
-use crate::text::duration;
 use crate::text::figures::short_instant;
+use crate::text::{count, duration};
 use crate::view::{MenuRow, RowKind};
 use highwater_protocol::{Micros, Time, order};
-use highwater_scenario::ast::{Action, LinkVerb, LogDirVerb, NodeRef, ProcessVerb};
+use highwater_scenario::ast::{Action, Ids, LinkVerb, LogDirVerb, NodeRef, ProcessVerb};
+use highwater_scenario::span::{Spanned, utf16_offset};
 
 const SECOND: u64 = 1_000_000;
+/// The most faults that the list of those in one place has.
+const BUNDLE_MAX: usize = 50;
 
 impl Menus<'_> {
     pub(super) fn bundle(&self, lines: &[u32]) -> Rows {
         let all = engine::faults(&self.state.script).into_iter();
-        let each = all.filter(|it| lines.contains(&it.line)).map(|it| {
+        let lines = order::distinct(lines.iter().copied());
+        let each = all.filter(|it| lines.binary_search(&it.line).is_ok()).map(|it| {
             let open = Msg::Open(Some(Overlay::Fault(it.line)));
             button("Pick", &fault_label(&it, self.lang), &short_instant(it.time), open)
         });
-        [heading(self.x.faults)].into_iter().chain(each).collect()
+        let rest = lines.len().saturating_sub(BUNDLE_MAX) as u64;
+        let rest = (rest > 0).then(|| disabled("Unlisted", &self.x.not_listed(&count(rest)), ""));
+        [heading(self.x.faults)].into_iter().chain(each.take(BUNDLE_MAX)).chain(rest).collect()
     }
 
     pub(super) fn fault(&self, line: u32) -> Option<Rows> {
         let fault = engine::faults(&self.state.script).into_iter().find(|it| it.line == line)?;
         let (x, change) = (self.x, |change| Msg::ChangeFault(line, change));
         let mut rows = vec![heading(&label(&fault.action, None, self.lang)), self.instants(&fault)];
+        rows.extend(self.fault_brokers(&fault));
         if can_end(&fault.action) {
             rows.push(self.fault_lengths(&fault));
             rows.extend(self.repeats(&fault));
@@ -70,6 +77,32 @@ impl Menus<'_> {
             (short_instant(time), Some(Msg::ChangeFault(fault.line, FaultChange::Time(time))))
         });
         row("fault-time", self.x.menu_time, "", RowKind::Choice(options.collect(), chosen))
+    }
+
+    /// A choice for each broker that the fault names. A link has two ends.
+    fn fault_brokers(&self, fault: &Fault) -> Rows {
+        let (text, nodes) = (self.state.script.text(), fault.action.nodes());
+        let choice = |(side, node): (usize, &&Spanned<NodeRef>)| {
+            let place = utf16_offset(text, node.span.range().start) as u32;
+            let brokers = self.schedule.brokers.iter().map(|it| it.id.0);
+            let all = brokers.map(|id| (id.to_string(), NodeRef::Brokers(Ids::of([id]))));
+            let is_free = |own: &NodeRef| nodes.iter().all(|it| it == node || it.value != *own);
+            let mut all = Vec::from_iter(all.filter(|(_, own)| is_free(own)));
+            let chosen = all.iter().position(|(_, own)| *own == node.value).unwrap_or_else(|| {
+                all.push((node.value.to_string(), node.value.clone()));
+                all.len() - 1
+            });
+            let option = |(words, own): (String, NodeRef)| {
+                (words, Some(Msg::Choose(place, own.to_string())))
+            };
+            let options = RowKind::Choice(all.into_iter().map(option).collect(), chosen);
+            match side {
+                0 => row("fault-broker", self.x.fault_broker, "", options),
+                _ => row("fault-peer", &format!("→ {}", self.x.fault_broker), "", options),
+            }
+        };
+        let is_broker = |node: &NodeRef| node.is_role() || matches!(node, NodeRef::Brokers(_));
+        nodes.iter().enumerate().filter(|(_, node)| is_broker(&node.value)).map(choice).collect()
     }
 
     /// A fault that lasts for the rest of the run can't happen again.

@@ -1,8 +1,8 @@
 //! By mouse, every value can be changed, and a refusal has a way out.
 
-use super::reader::Reader;
+use super::reader::{Reader, rows};
 use crate::msg::{Build, Control, FaultChange, Msg, Owner};
-use crate::view::{Query, View};
+use crate::view::{MenuOf, Picks, Query, RowKind, View};
 use highwater_protocol::Micros;
 
 const SCRIPT: &str = "topic orders replicas=[1,2,3]
@@ -46,6 +46,55 @@ fn brokers_topics_and_rates_are_values() {
         "{}",
         reader.0.text
     );
+}
+
+#[test]
+fn a_fault_goes_to_another_broker_with_the_lines_that_undo_it() {
+    let cluster = "brokers 1..4\ntopic orders replicas=[1,2,3]\nrun 10s\n";
+    // Each `?` is broker 1 at first, and broker 3 afterwards.
+    for lines in [
+        "crash broker ?; wipe broker ?; start broker ?; crash broker 1; start broker 1",
+        "stop broker ?; crash broker 2; start broker 2; start broker ?",
+        "crash broker ? for 500ms; crash broker 1; start broker 1",
+        "pause broker ?; resume broker ?",
+        "cut broker ? <-> broker 2; cut broker 1 <-> broker 4; heal broker 2 <-> broker ?",
+        "slow broker ? by 10; heal broker ?",
+        "fill disk of broker ?; free disk of broker ?",
+    ] {
+        let timed = (1..).zip(lines.split("; ")).map(|(at, line)| format!("at {at}s {line}\n"));
+        let script = cluster.to_owned() + &String::from_iter(timed);
+        let mut reader = Reader::at(&script.replace('?', "1"), 0);
+        let menu = rows(&reader.0, MenuOf::Fault(4), Picks::new());
+        let row = menu.into_iter().find(|(_, row)| row.id == "fault-broker").map(|it| it.1.kind);
+        let Some(RowKind::Choice(options, 0)) = row else { panic!("{lines}: {row:?}") };
+        let third = options.into_iter().find(|(words, _)| words == "3").and_then(|it| it.1);
+        reader.send(third.expect("it is offered"));
+        assert_eq!(*reader.0.text, script.replace('?', "3"));
+    }
+    let two = "at 1s crash broker 1\nat 1s crash broker 2\nat 2s start brokers 1,2\n";
+    let mut reader = Reader::at(&format!("{cluster}{two}"), 0);
+    reader.send(Msg::Choose(place(&reader, "crash "), "broker 4".into()));
+    assert!(reader.0.text.ends_with("start brokers 2,4\n"), "{}", reader.0.text);
+}
+
+#[test]
+fn a_partition_is_found_by_any_of_its_spellings_or_a_note_says_which_there_are() {
+    let script = "topic orders partitions=30\ntopic old-logs partitions=3\nrun 2s\n";
+    let mut reader = Reader::at(script, 0);
+    let mut find = |name: &str| {
+        reader.0.note = None;
+        reader.send(Msg::PartitionNamed(name.into()));
+        let View::Partitions(found) = reader.view(Query::Partitions(String::new())) else {
+            panic!("no partitions");
+        };
+        reader.0.note.clone().map_or(found.shown, |note| note.text)
+    };
+    assert_eq!(find("17"), "orders/17");
+    assert_eq!(find("old-logs"), "old-logs/0");
+    assert_eq!(find("old-logs-2"), "old-logs/2");
+    assert_eq!(find("17"), "There is no partition “17”. Try old-logs/0 to old-logs/2.");
+    assert_eq!(find("orders/30"), "There is no partition “orders/30”. Try orders/0 to orders/29.");
+    assert_eq!(find(" "), "old-logs/2");
 }
 
 #[test]
