@@ -36,6 +36,7 @@ looks.replaceSync(`
 :host([hidden]),[hidden]{display:none!important}
 .live::slotted(:not(pre)){display:none!important}
 #all{container-type:inline-size;contain-intrinsic-width:260px;display:grid;grid-template-columns:100%;--c-accent:light-dark(#0b63b6,#6db3f2);--c-panel:Canvas}
+@supports not (color:light-dark(red,red)){#all{--c-accent:LinkText}}
 slot{display:block}
 slot:not(.live)~#hw:has(#bar){order:-1}
 :host #hw{font:inherit;font-size:14px;line-height:20px;--hw-ink:currentColor}
