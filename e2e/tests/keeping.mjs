@@ -133,11 +133,8 @@ test("with a blocked storage, scripts and answers to lessons are offered as file
 for (const delay of [0, 200]) {
   test(`a double click adds one line, with ${delay} ms between its halves`, async ({ page, url }) => {
     await open(page, url);
-    for (const control of [ui.part("crash-1"), ui.sendOne]) {
-      const before = (await script(page)).match(/^at /gm)?.length ?? 0;
-      await (await reach(page, control)).first().dblclick({ delay });
-      await ready(page);
-      assert.equal((await script(page)).match(/^at /gm).length, before + 1);
-    }
+    await (await reach(page, ui.part("crash-1"))).first().dblclick({ delay });
+    await ready(page);
+    assert.equal((await script(page)).match(/^at /gm).length, 1);
   });
 }

@@ -528,7 +528,6 @@ impl Msg {
                 | Msg::Crash(_)
                 | Msg::StopUntilRefused
                 | Msg::CrashNewConsumer
-                | Msg::SendOne(_)
                 | Msg::AddMember(_)
                 | Msg::Build(_)
                 | Msg::KeepGoing
