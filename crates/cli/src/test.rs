@@ -293,8 +293,7 @@ fn show(
 }
 
 fn conclude(report: &ServiceReport, folder: Folder, lang: Lang, out: &mut Output) {
-    let kept = folder
-        .close(!report.passed)
-        .map(|path| texts(lang).service.kept(&path.display().to_string()));
+    let kept =
+        folder.close(!report.passed).map(|path| texts(lang).service.kept(&terminal::name(path)));
     print(&[&report.verdict[..], kept.as_slice()].concat(), out);
 }

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use std::{fs, panic, process};
 
 pub fn run(path: &Path, results: &Results, lang: Lang) -> Answer {
-    let (name, journal) = (path.display().to_string(), Arc::new(read(path)?));
+    let (name, journal) = (terminal::name(path), Arc::new(read(path)?));
     let usual = panic::take_hook();
     if journal.writer != VERSION {
         // The published tool aborts at a panic, so only a hook can answer.
@@ -37,7 +37,7 @@ pub fn run(path: &Path, results: &Results, lang: Lang) -> Answer {
 }
 
 fn read(path: &Path) -> Result<Journal, Failure> {
-    let name = path.display();
+    let name = terminal::name(path);
     let text = fs::read(path).map_err(|error| format!("can't read {name}: {error}"))?;
     let help = "a journal replays only unchanged, as --journal wrote it";
     let journal = str::from_utf8(&text).ok().and_then(Journal::parse);

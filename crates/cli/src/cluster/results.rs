@@ -3,7 +3,7 @@
 use super::{Arguments, printing};
 use crate::failure::Failure;
 use crate::junit::{self, Case, Suite, Trouble};
-use crate::{Answer, files, json};
+use crate::{Answer, files, json, terminal};
 use highwater_live::journal;
 use highwater_report::program::{ProgramReport, ProgramResult};
 use std::env;
@@ -84,7 +84,7 @@ pub fn clear_after_wrong_usage() {
 
 pub fn clear(path: &Path, inputs: &[&Path], is_ours: fn(&str) -> bool) -> Result<(), Failure> {
     if inputs.iter().any(|input| *input == path || is_same(input, path)) {
-        let message = format!("can't write {}: it is an input of this run", path.display());
+        let message = format!("can't write {}: it is an input of this run", terminal::name(path));
         return Err(Failure::new(message, "choose another name"));
     }
     output(path, "", is_ours)

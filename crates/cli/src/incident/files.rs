@@ -3,6 +3,7 @@
 use crate::failure::Failure;
 use crate::files::ReadError;
 use crate::progress::{self, Stage};
+use crate::terminal;
 use highwater_incident::{Logs, Reader, START_MAX, is_wanted, looks_like_log};
 use highwater_scenario::Lang;
 use highwater_words::texts;
@@ -81,7 +82,7 @@ pub fn read(arguments: &[String], lang: Lang) -> Result<(Logs, bool), Failure> {
     let stage = Stage::new(texts(lang).incident.reading, bytes);
     let (mut reader, mut done, mut piece) = (Reader::default(), 0, vec![0; PIECE]);
     let mut stream = |name: &str, from: &mut dyn Read| {
-        reader.open(name);
+        reader.open(&terminal::name(name));
         loop {
             match from.read(&mut piece) {
                 Ok(0) => return Ok(()),
@@ -102,7 +103,7 @@ pub fn read(arguments: &[String], lang: Lang) -> Result<(Logs, bool), Failure> {
         };
         report(path, result);
     }
-    failed.iter().for_each(|name| reader.miss(name));
+    failed.iter().for_each(|name| reader.miss(&terminal::name(name)));
     if !failed.is_empty() && done == 0 {
         Err(Failure::Reported)
     } else {

@@ -2,7 +2,7 @@
 
 use crate::failure::Failure;
 use crate::painter::{Painter, failed};
-use crate::{files, pictures, progress};
+use crate::{files, pictures, progress, terminal};
 use highwater_chart::FilmFrame;
 use highwater_image::{Gif, png_with};
 use highwater_scenario::Lang;
@@ -28,7 +28,7 @@ impl Format {
             Some("png") => Ok(Format::Png),
             Some("gif") => Ok(Format::Gif),
             Some(other) => Err(Failure::new(
-                format!("can't write {}: `{other}` is no known format", file.display()),
+                format!("can't write {}: `{other}` is no known format", terminal::name(file)),
                 "end the name with .svg, .png or .gif",
             )),
         }
@@ -38,7 +38,7 @@ impl Format {
 /// Writes the picture of an option `--svg`. `input` is the argument that names its script.
 pub fn save_svg(svg: &str, file: &Path, input: &str, out: &mut impl Write) -> Result<(), Failure> {
     if let Ok(Format::Png | Format::Gif) = Format::of(file) {
-        let message = format!("can't write {}: --svg writes an SVG", file.display());
+        let message = format!("can't write {}: --svg writes an SVG", terminal::name(file));
         return Err(Failure::new(message, "end the name with .svg, or use `highwater render`"));
     }
     if file.as_os_str() == "-" {
@@ -97,7 +97,7 @@ pub fn save_gif(frames: &[FilmFrame], width: u32, file: &Path, lang: Lang) -> Re
 
 pub fn refuse_input(file: &Path, input: &str) -> Result<(), Failure> {
     if file.is_file() && same_file::is_same_file(file, input).unwrap_or(false) {
-        let message = format!("can't write {}: it is the script", file.display());
+        let message = format!("can't write {}: it is the script", terminal::name(file));
         return Err(Failure::new(message, "name another file, such as chart.svg"));
     }
     Ok(())

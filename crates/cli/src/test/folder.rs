@@ -29,7 +29,7 @@ impl Folder {
         let own = fs::create_dir_all(&parent).and_then(|()| builder.tempdir_in(&parent));
         let own = own.map_err(|error| {
             Failure::new(
-                format!("can't make a folder in {}: {error}", parent.display()),
+                format!("can't make a folder in {}: {error}", terminal::name(parent)),
                 "name another one with --out",
             )
         })?;
@@ -50,7 +50,7 @@ fn shown(path: &Path) -> PathBuf {
 impl Keeper for Folder {
     fn create(&self, run: &str, file: &str) -> Result<(File, PathBuf), Error> {
         let path = self.own.path().join(run).join(file);
-        let refusal = |error: io::Error| format!("can't write {}: {error}", path.display());
+        let refusal = |error: io::Error| format!("can't write {}: {error}", terminal::name(&path));
         Ok((files::create_to_append(&path).map_err(refusal)?, shown(&path)))
     }
 
