@@ -111,17 +111,20 @@ pub fn quoted(path: &str) -> String {
     let path = if path.starts_with('-') { format!("./{path}") } else { path.to_owned() };
     let is_plain =
         |c: char| c.is_alphanumeric() || "-_./:".contains(c) || cfg!(windows) && c == '\\';
-    if path.chars().all(is_plain) { path } else { word(&path) }
+    if path.contains('\n') {
+        // A line break would let the name begin a line of its own.
+        format!("$'{}'", path.replace('\\', r"\\").replace('\'', r"\'").replace('\n', r"\n"))
+    } else if path.chars().all(is_plain) {
+        path
+    } else {
+        word(&path)
+    }
 }
 
 /// Any text as one argument.
 pub fn word(text: &str) -> String {
     match cfg!(windows) {
         true => windows_word(text),
-        // A line break would end the command's line.
-        false if text.contains('\n') => {
-            format!("$'{}'", text.replace('\\', r"\\").replace('\'', r"\'").replace('\n', r"\n"))
-        }
         false => shlex::try_quote(text).map_or_else(|_| text.to_owned(), Into::into),
     }
 }

@@ -72,7 +72,7 @@ pub struct Arguments {
     /// Declare that the service holds up to so many connections on purpose, as in a pool
     #[arg(long, value_name = "N")]
     connections: Option<usize>,
-    /// Declare a dead-letter topic whose name doesn't say so, or whose records differ from the input
+    /// Declare a dead-letter topic that has another name, or doesn't keep the input as it is
     #[arg(long, value_name = "TOPIC", value_delimiter = ',')]
     dead_letters: Vec<String>,
     /// Count repeats as findings too

@@ -92,7 +92,8 @@ pub fn sources(inputs: &[Input]) -> Vec<Source> {
 /// Whether a file in a folder is opened, by its name.
 pub fn is_wanted(name: &str) -> bool {
     const ENDINGS: &str = ".properties .conf .config .cfg .ini .yml .yaml .json .txt .sh .env \
-        .envrc .tf .tfvars .hcl .j2 .tpl .tmpl .gotmpl .template .toml .service makefile dockerfile";
+        .envrc .tf .tfvars .hcl .j2 .tpl .tmpl .gotmpl .template .toml .service makefile \
+        dockerfile";
     let name = paths::base(name).to_ascii_lowercase();
     [".env.", "dockerfile.", "zoo.cfg."].iter().any(|start| name.starts_with(start))
         || ENDINGS.split(' ').any(|end| name.ends_with(end))

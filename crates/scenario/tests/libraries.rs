@@ -5,7 +5,7 @@ use highwater_protocol::{Event, Micros};
 use highwater_scenario::generation::Generation;
 use highwater_scenario::libraries::Library;
 use highwater_scenario::{compile, expect};
-use highwater_sim::{Run, TraceEvent};
+use highwater_sim::{Run, Series, TraceEvent};
 
 /// Runs a script, whose expectations must hold.
 fn run(script: &str) -> Run {
@@ -28,17 +28,15 @@ fn pauses(script: &str, is_wanted: fn(Event) -> bool) -> Vec<u64> {
     times.windows(2).map(|pair| pair[1].since(pair[0]).as_millis()).collect()
 }
 
-/// The longest time between the wanted events, in whole seconds.
-fn longest_pause(script: &str, is_wanted: fn(Event) -> bool) -> u64 {
-    pauses(script, is_wanted).into_iter().max().expect("there are such events") / 1_000
+/// The longest time between two changes of a count, in whole seconds.
+fn longest_pause(count: &Series) -> u64 {
+    let pairs = count.iter().zip(count.iter().skip(1));
+    let pauses = pairs.map(|((from, _), (to, _))| to.since(from).as_millis());
+    pauses.max().expect("the count changes") / 1_000
 }
 
 fn is_retry(event: Event) -> bool {
     matches!(event, Event::Retried { .. })
-}
-
-fn is_read(event: Event) -> bool {
-    matches!(event, Event::Consumed { .. })
 }
 
 fn other_libraries() -> impl Iterator<Item = &'static str> {
@@ -115,7 +113,8 @@ fn another_library_keeps_the_settings_that_an_old_java_client_lacks() {
     let config = &own.schedule.producers[0].config;
     assert_eq!(config.delivery_timeout_ms, Micros::from_secs(7));
     assert_eq!(config.retry_backoff_max_ms, Micros::from_secs(3));
-    assert!(plan("client=spring retry.backoff.max.ms=3s").is_none());
+    let javas = plan("client=spring retry.backoff.max.ms=3s").unwrap();
+    assert_ne!(javas.schedule.producers[0].config.retry_backoff_max_ms, Micros::from_secs(3));
 }
 
 /// R9.6.
@@ -145,7 +144,7 @@ fn sarama_may_ask_the_paused_leader_for_metadata() {
             "seed {seed}\ntopic orders replicas=[1,2,3]\nproducer p client=sarama rate=2/s\n\
              at 5s pause broker 1\nrun 140s\nexpect records of p refused = 0"
         );
-        longest_pause(&script, |event| matches!(event, Event::Acknowledged { .. }))
+        longest_pause(&run(&script).history().producers[0].acknowledged)
     };
     let outages: std::collections::BTreeSet<u64> = (1..=16).map(outage).collect();
     assert_eq!(Vec::from_iter(outages), [30, 120]);
@@ -159,7 +158,7 @@ fn sarama_and_franz_go_let_the_leader_wait_for_ten_seconds() {
             "topic orders replicas=[1,2,3]\nproducer p client={library} acks=all\n\
              at 2s cut broker 3 <-> broker 1\nat 3s produce p 1\nrun 30s"
         );
-        assert_eq!(longest_pause(&script, is_retry), 10, "{library}");
+        assert_eq!(pauses(&script, is_retry).into_iter().max().unwrap() / 1_000, 10, "{library}");
     }
 }
 
@@ -168,10 +167,10 @@ fn sarama_and_franz_go_let_the_leader_wait_for_ten_seconds() {
 fn saramas_retries_keep_the_order() {
     let script = |settings, expected| {
         format!(
-            "topic orders replicas=[1,2] min.insync.replicas=2\n\
-             producer p acks=all enable.idempotence=false retries=1000 rate=20/s {settings}\n\
-             link producer p -> broker 1 latency=200ms\nat 2s stop broker 2 for 5s\nrun 30s\n\
-             expect records of p reordered {expected}"
+            "topic orders replicas=[1,2,3]\n\
+             producer p acks=all enable.idempotence=false retries=1000 rate=50/s {settings}\n\
+             link producer p <-> brokers 1..3 latency=200ms\nat 2s stop broker 1 for 5s\n\
+             run 30s\nexpect records of p reordered {expected}"
         )
     };
     run(&script("client=java", "> 0"));
@@ -186,7 +185,7 @@ fn saramas_consumer_waits_two_seconds_after_a_failed_fetch() {
             "topic orders replicas=[1,2,3]\nproducer p rate=10/s\nconsumer c client={library}\n\
              at 5s stop broker 1\nrun 15s"
         );
-        longest_pause(&script, is_read)
+        longest_pause(&run(&script).history().consumers[0].read)
     };
     assert_eq!(["java", "sarama"].map(stall), [0, 2]);
 }
@@ -203,9 +202,10 @@ fn franz_go_lets_a_fetch_wait_for_five_seconds() {
 fn franz_go_goes_back_a_minute_if_it_cannot_locate_a_truncation() {
     let resumes_at = |release: &str, settings: &str| {
         let run = run(&format!(
-            "kafka {release}\nbrokers 1\ntopic orders replicas=[1]\nproducer p rate=10/s count=1000\n\
-             consumer c client=franz-go {settings}\nat 105s crash broker 1\n\
-             at 106s truncate orders/0 to 900 on broker 1\nat 115s start broker 1\nrun 140s"
+            "kafka {release}\nbrokers 1\ntopic orders replicas=[1]\n\
+             producer p rate=10/s count=1000\nconsumer c client=franz-go {settings}\n\
+             at 105s crash broker 1\nat 106s truncate orders/0 to 900 on broker 1\n\
+             at 115s start broker 1\nrun 140s"
         ));
         let resets = run.trace().facts.iter().filter_map(|(_, fact)| match fact.event {
             TraceEvent::Node(Event::PositionReset { to, .. }) => Some(to),
@@ -216,7 +216,7 @@ fn franz_go_goes_back_a_minute_if_it_cannot_locate_a_truncation() {
     let rewound = resumes_at("2.0", "");
     assert!((385..=400).contains(&rewound), "{rewound}");
     assert_eq!(resumes_at("2.0", "ConsumeResetOffset=AtStart"), 0);
-    assert_eq!(resumes_at("2.1", ""), 900);
+    assert_eq!(resumes_at("4.0", ""), 900);
 }
 
 #[test]

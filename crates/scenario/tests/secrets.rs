@@ -71,12 +71,14 @@ const TEXTS: &[&str] = &[
 
 /// JAAS entries as people lay them out.
 const JAAS: &[&str] = &[
-    "a.sasl.jaas.config=a.PlainLoginModule required \\\n  username=\"app\" \\\n  password=\"Zq7\" \\\n  \
-     user_admin=\"Zq7\" \\\n  user_alice=\"Zq7\";",
-    "KafkaServer {\n\ta.PlainLoginModule required\n\n\tuser_a = \"Zq7 Zq7\"\n\tuser_b='Zq7 #Zq7' // ours\n\
-     \t// user_old=\"Zq7\";\n\t/* user_older=\"Zq7\" */\n\tuser_c=Zq7 user_d@example.org=\"Zq7\"\n;\n};",
+    "a.sasl.jaas.config=a.PlainLoginModule required \\\n  username=\"app\" \\\n  \
+     password=\"Zq7\" \\\n  user_admin=\"Zq7\" \\\n  user_alice=\"Zq7\";",
+    "KafkaServer {\n\ta.PlainLoginModule required\n\n\tuser_a = \"Zq7 Zq7\"\n\
+     \tuser_b='Zq7 #Zq7' // ours\n\t// user_old=\"Zq7\";\n\t/* user_older=\"Zq7\" */\n\
+     \tuser_c=Zq7 user_d@example.org=\"Zq7\"\n;\n};",
     "a.PlainLoginModule required user_a=\n  \"Zq7\" password\n  = \"Zq7\" user_张三=\"密Zq7\";",
-    "a.PlainLoginModule required user_a=\"Zq7\\\n  Zq7\" user_b=\"Zq7\\\"Zq7\" user_c=\"\" user_d=“Zq7 Zq7”;",
+    "a.PlainLoginModule required user_a=\"Zq7\\\n  Zq7\" user_b=\"Zq7\\\"Zq7\" \
+     user_c=\"\" user_d=“Zq7 Zq7”;",
     "a.OAuthBearerLoginModule required clientId=\"app\"\n  secret=\"Zq7\" bindCredential = Zq7;",
     r#""sasl.jaas.config": "a.PlainLoginModule required\nuser_a=\"Zq7 Zq7\"\n\tuser_b=\"Zq7\";","#,
     "KAFKA_SASL_JAAS_CONFIG: >-\n  a.Custom required\n  user_a=\"Zq7\"\n  user_b=''Zq7 Zq7'';",
@@ -159,7 +161,8 @@ fn each_password_of_a_jaas_entry_is_masked_in_any_layout() {
         signs.into_iter().flat_map(|sign| commented(sign).map(move |it| format!("{sign}{it}")));
     let in_statements = [
         "producer web sasl.jaas.config=a.PlainLoginModule required user_a=\"Zq7\" user_b=\"Zq7\";",
-        "producer web sasl.jaas.config=\"a.PlainLoginModule required \\\n  user_a='Zq7' \\\n  user_b='Zq7';\"",
+        "producer web sasl.jaas.config=\"a.PlainLoginModule required \\\n  user_a='Zq7' \\\n  \
+         user_b='Zq7';\"",
         "brokers 1..3 # a.PlainLoginModule required user_a=\"Zq7\"\n  # and user_b=\"Zq7\" too",
         "at 1s note \"a.PlainLoginModule required user_a='Zq7' user_b=Zq7\"",
     ];
@@ -172,8 +175,8 @@ fn each_password_of_a_jaas_entry_is_masked_in_any_layout() {
             assert_eq!(mask(&masked), masked);
         }
     }
-    let own = "# a.PlainLoginModule required \\\n#  username=\"app\" user_a=\"Zq7\" \\\n#  user_b=\"\";\n\
-        # expect records lost of user_a = 0\ntopic a\n# user_id=\"42\" is the key\n";
+    let own = "# a.PlainLoginModule required \\\n#  username=\"app\" user_a=\"Zq7\" \\\n\
+        #  user_b=\"\";\n# expect records lost of user_a = 0\ntopic a\n# user_id=\"42\" is the key\n";
     assert_eq!(mask(own), own.replace("Zq7", "***"));
 }
 
@@ -304,7 +307,8 @@ fn errors_and_questions_are_told_from_words_of_a_script() {
     assert_eq!(Vec::from_iter(own.iter().filter(|it| is_question(it))), [&""; 0]);
 }
 
-const PIECES: &str = "(topic |password|token|LoginModule |user_a=|at 1s note |密码|ghp_Aaaaaaaaaaaaaaaaaaaa|[ =:#\"'\\\\\n|é\u{feff}a1@]){0,30}";
+const PIECES: &str = "(topic |password|token|LoginModule |user_a=|at 1s note |\
+    密码|ghp_Aaaaaaaaaaaaaaaaaaaa|[ =:#\"'\\\\\n|é\u{feff}a1@]){0,30}";
 
 /// Settings that hold a secret or look like one, and settings that decide the run.
 const SETTINGS: &str = "( (ssl\\.key\\.password|sasl\\.jaas\\.config|client\\.id\

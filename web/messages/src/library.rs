@@ -42,7 +42,7 @@ impl fmt::Display for ScriptId {
 pub struct OwnScript {
     /// Stays the same while the text changes.
     pub id: ScriptId,
-    /// The name that the reader gave it; empty while it goes by its text. For a file, the file's name.
+    /// The name that the reader gave it, or its file's; empty while it goes by its text.
     pub name: String,
     /// Id of the example that it began as; empty if there is none.
     pub example: String,

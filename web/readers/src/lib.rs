@@ -106,12 +106,3 @@ fn is_pasted(file: &Input, lang: Lang) -> bool {
 fn fragment(script: &str) -> Option<String> {
     link::encode(script, &View::default()).ok()
 }
-
-#[test]
-fn a_folder_gives_the_page_the_same_files_as_the_tool() {
-    for name in [".env", ".env.prod", "main.tf", "a.auto.tfvars", "up.sh", "zoo.cfg", "server.log"]
-    {
-        assert!(is_wanted(&format!("repo/{name}")), "{name}");
-    }
-    assert!(!is_wanted("repo/picture.png"));
-}

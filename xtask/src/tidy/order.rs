@@ -19,7 +19,7 @@ const ALLOWED: &[(&str, &str)] = &[
     ("compare", "words protocol sim scenario"),
     ("report", "protocol sim scenario compare explain"),
     ("lesson", "words protocol sim scenario explain report"),
-    ("chart", "words protocol sim compare explain"),
+    ("chart", "words protocol sim scenario compare explain"),
     ("image", "scenario"),
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),
@@ -45,12 +45,9 @@ const ALLOWED: &[(&str, &str)] = &[
     ("web-readers", "words protocol scenario import chart image lookup incident web-messages"),
     ("web", "words protocol web-messages"),
     ("bench", "words protocol sim scenario import search explain report incident"),
-    ("api", ""),
     ("bindgen", ""),
     ("xtask", ""),
 ];
-/// Only its tests may: they draw the runs of scripts.
-const FOR_TESTS: (&str, &str) = ("chart", "scenario");
 /// The crate that must build without any other.
 const ALONE: &str = "protocol";
 /// Starts of the names of packages that exist in a browser only.
@@ -96,7 +93,7 @@ fn wrong_with(package: &Value, is_default: bool) -> Vec<String> {
         let used = short(name_of(dependency));
         // For tests, or with a feature that is off by default.
         let is_optional = dependency["kind"] == "dev" || dependency["optional"] == true;
-        let for_tests = is_optional && ((name, used) == FOR_TESTS || used == "testing");
+        let for_tests = is_optional && used == "testing";
         let is_ours = (used != name_of(dependency) || used == "xtask") && !for_tests;
         if is_ours && allowed.as_ref().is_some_and(|allowed| !allowed.contains(&used)) {
             messages.push(format!("{name} must not depend on {used}"));

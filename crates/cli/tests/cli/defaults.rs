@@ -93,8 +93,8 @@ fn a_spreadsheet_reads_a_sweep_as_text_and_in_chinese() {
 #[test]
 fn a_name_in_the_description_of_an_image_stays_text() {
     use pulldown_cmark::{Event, Parser};
-    let script = "brokers 1..3\ntopic __orders__ replicas=[1]\nproducer _web_ rate=5/s\n\
-        producer other rate=5/s\nat 1s crash broker 1\nrun 20s\n";
+    let script = "brokers 1..3\ntopic __orders__ replicas=[1]\nproducer web rate=5/s\n\
+        consumer _web_\nat 1s pause consumer _web_\nrun 20s\n";
     let folder = Folder::with("a.md", fenced(script));
     folder.call(&["docs", "--add-pictures", "a.md"], 0);
     let document = folder.text("a.md");

@@ -15,7 +15,7 @@ fn every_command_takes_the_file_and_leaves_it_as_it_is() {
             let answer = |file| folder.call(&[command, file], 0).stdout.replace(file, "FILE");
             assert_eq!(answer("server.properties"), answer("same.hw"), "{command}");
         }
-        folder.call(&["check", "server.properties"], 0);
+        folder.call(&["check", "server.properties"], 2);
         folder.call(&["fmt", "--check", "same.hw"], 0);
         folder.call(&["fmt", "--write", "server.properties"], 2);
         assert_eq!(folder.bytes("server.properties"), bytes);

@@ -61,7 +61,7 @@ fn docs_finds_a_fence_wherever_a_tool_shows_one() {
 #[test]
 fn docs_names_what_only_looks_like_a_fence() {
     let indented = format!("Write:\n\n    {}", fenced(FAILING).replace('\n', "\n    "));
-    let told = Folder::with("a.md", indented).call(&["docs", "a.md"], 0).stdout;
+    let told = Folder::with("a.md", indented).call(&["docs", "a.md"], 2).stdout;
     assert!(told.starts_with("a.md:3: not checked"), "{told}");
     for mark in ["｀", "·", "\u{200b}`"] {
         let told =

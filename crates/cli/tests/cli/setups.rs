@@ -116,7 +116,7 @@ fn a_command_names_the_one_that_takes_its_input() {
     folder.put("empty/notes.txt", "");
     for (call, status, right) in [
         ("run logs/a.log", 2, "highwater incident logs/a.log"),
-        ("check compose.yml", 0, "highwater drill compose.yml"),
+        ("check compose.yml", 2, "highwater drill compose.yml"),
         ("incident compose.yml", 2, "highwater drill compose.yml"),
         ("compose.yml", 2, "highwater drill compose.yml"),
         ("run empty", 2, "highwater drill empty"),

@@ -246,7 +246,8 @@ impl Why<'_> {
         let position = from?;
         let end = |change: &Change| Some(self.log_end(id, change.after.leader?, change.time));
         let is_below = |change: &Change| end(change).is_some_and(|end| end < position);
-        let change = self.last_change(id, until, is_below)?;
+        // Every log is empty when its partition is created.
+        let change = self.last_change(id, until, is_below).filter(|it| it.before != it.after)?;
         let because = Because::CutBelowPosition { position, end: end(&change)? };
         let mut reasons = Reason::new(because).then(self.elected_without(&change));
         reasons.extend(self.faults_behind(&change));

@@ -137,7 +137,7 @@ pub fn read(
     let definitions = documents.iter().flat_map(self::services).filter(|_| is_kafkas);
     let commands = definitions.flat_map(|(_, it)| COMMANDS.map(|key| it.get(key))).flatten();
     for (text, place) in commands.filter_map(containers::command) {
-        let values = deciding::find(&text, place);
+        let values = deciding::pairs(&text, place, |key| deciding::kind(key).is_some());
         let is_kafkas = |_: &&Entry| mentions_kafka("", &text);
         values.iter().filter(is_kafkas).for_each(|it| reader.note_default(&project.filled(it)));
     }

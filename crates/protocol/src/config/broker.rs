@@ -83,7 +83,7 @@ config! {
         startup_rest_time: Micros = Micros::ZERO,
         /// Whether the simulator draws that time where it can decide an election (R8.11).
         startup_varies: bool = true,
-        /// Whether logs can be searched by time, which few consumers need (R9.7). Not a Kafka setting.
+        /// Whether logs can be searched by time, as few consumers do (R9.7). No Kafka setting.
         indexes_times: bool = false,
         /// `zookeeper.session.timeout.ms` (R7.1).
         zookeeper_session_timeout_ms: Micros = ms(18_000),

@@ -308,8 +308,8 @@ fn asks_for_guarantee(setting: &Setting) -> bool {
         && !is_off
 }
 
-/// The maximum of each backoff that a script gives alone, and that doesn't grow then. That is Kafka's
-/// rule for connecting again (class `CommonClientConfigs`), and some libraries' rule for retries.
+/// The maximum of each backoff that a script gives alone, and that doesn't grow then. That is
+/// Kafka's rule for connecting again (`CommonClientConfigs`), and some libraries' rule for retries.
 fn constant_backoffs(defaults: &[Read], reads: &[Read]) -> Vec<Read> {
     let default = |key| given(defaults, key).map(|read| read.value.number());
     let first = default("retry.backoff.ms").unwrap_or(ProducerConfig::default().retry_backoff_ms.0);

@@ -82,12 +82,14 @@ fn value(text: &str, name: Range<usize>, scope: Scope) -> Option<Range<usize>> {
     let sign = SIGNS.into_iter().find(|sign| after.starts_with(sign)).unwrap_or_default();
     let written = after[sign.len()..].trim_start().trim_start_matches('\\');
     let quote = written.chars().next().filter(|c| matches!(c, '"' | '\''));
-    let inner = &written[usize::from(quote.is_some())..];
+    let in_xml = written.strip_prefix("&quot;");
+    let inner = in_xml.unwrap_or(&written[usize::from(quote.is_some())..]);
     // A URL or a connection string can have further parameters.
     let ends = if before.ends_with(['?', '&', ';']) { "\"'`&;" } else { "\"'`" };
     let length = match quote {
         Some(quote) => closing(inner, quote, after[sign.len()..].trim_start().starts_with('\\')),
         None if sign == ">" => inner.find('<'),
+        None if in_xml.is_some() => inner.find("&quot;"),
         None => inner.find(|c: char| !c.is_ascii_graphic() || ends.contains(c)),
     };
     let (value, tail) = inner.split_at(length.unwrap_or(inner.len()));

@@ -61,7 +61,9 @@ fn measured(script: &str) -> (usize, Option<String>) {
         ("said twice", (0..sentences.len()).any(|it| sentences[..it].contains(&sentences[it]))),
     ];
     let broken = rules.into_iter().find(|(_, is_broken)| *is_broken);
-    (length, broken.map(|(rule, _)| format!("## {rule}: seed {}\n{}\n", case.seed, all.join("\n"))))
+    let told =
+        |rule| format!("## {rule}: seed {}, {length} words\n{}\n", case.seed, all.join("\n"));
+    (length, broken.map(|(rule, _)| told(rule)))
 }
 
 #[test]

@@ -127,3 +127,16 @@ fn neither_a_declared_latency_nor_a_burst_hides_a_long_wait() {
         verdict(&on_three(rest)).begins("Consumers waited up to");
     }
 }
+
+#[test]
+fn a_reset_without_an_election_blames_no_new_leader() {
+    let script = "kafka 2.3
+        brokers 1
+        topic orders replicas=[1]
+        producer web rate=10/s count=100
+        consumer audit auto.offset.reset=earliest
+        at 15s crash broker 1 for 10s
+        at 16s truncate orders/0 to 90 on broker 1
+        run 40s";
+    in_full(script).says(&["moved from offset 100"]).lacks("new leader").lacks("KIP-320");
+}

@@ -56,7 +56,9 @@ fn an_all_clear_says_if_it_rests_on_java() {
 fn advice_offers_nothing_that_the_library_lacks() {
     let duplicates = script("kafka-go-dups");
     ask("advise", &duplicates).lacks("enable.idempotence");
-    ask("advise", &duplicates.replace("kafka-go", "sarama")).says(&["Producer.Idempotent"]);
+    // Sarama waits 30 s for a response.
+    let longer = duplicates.replace("kafka-go", "sarama").replace("for 15s", "for 35s");
+    ask("advise", &longer).says(&["Producer.Idempotent"]);
     ask("advise", &script("kafka-go-transactions")).lacks("one transaction for");
     ask("advise", &script("kafkajs-zombie")).lacks("max.poll.records");
 }

@@ -62,7 +62,7 @@ fn a_taken_port_and_other_rules_are_in_the_verdict_and_its_replay() {
     let cluster = Cluster::start(&folder, &[".", "--report", "a.json", "--journal", "a.journal"]);
     assert!(cluster.responds(1, REQUEST));
     let (_, told) = cluster.end();
-    let replayed = folder.call(&["cluster", "--replay", "a.journal"], 0).stderr;
+    let replayed = folder.call(&["cluster", "--replay", "a.journal"], 2).stderr;
     for words in [&*format!("Port {port} isn't free"), "in place of ZooKeeper"] {
         assert_eq!(told.matches(words).count(), 2, "{told}");
         assert!(folder.text("a.json").contains(words) && replayed.contains(words), "{replayed}");
@@ -203,8 +203,8 @@ fn settings_that_are_not_simulated_are_in_the_verdict_and_its_replay() {
         let cluster = Cluster::start(&folder, &[name, "--journal", "a.journal"]);
         assert!(cluster.responds(1, REQUEST));
         let told = cluster.end().1;
-        for told in [told, folder.call(&["cluster", "--replay", "a.journal"], 0).stderr] {
-            let (_, verdict) = told.split_once("Passed.").expect("it has a verdict");
+        for told in [told, folder.call(&["cluster", "--replay", "a.journal"], 2).stderr] {
+            let (_, verdict) = told.split_once("Can't tell.").expect("it has a verdict");
             let key = verdict.split_once("doesn't simulate ").and_then(|it| it.1.split_once(':'));
             assert_eq!(key.map(|(key, _)| key), named, "{told}");
         }

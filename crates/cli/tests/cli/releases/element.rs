@@ -10,8 +10,9 @@ use std::path::Path;
 /// A line for each, such as `method seek`; none if the checkout has no element.
 pub fn of(checkout: &Path) -> BTreeSet<String> {
     let read = |path| fs::read_to_string(checkout.join("crates").join(path)).unwrap_or_default();
-    let [source, control, pictures, parts] = [
+    let [source, attributes, control, pictures, parts] = [
         "wasm/element/high-water.js",
+        "wasm/element/attributes.js",
         "wasm/element/control.js",
         "cli/src/docs/figure.rs",
         "chart/src/picture/parts.rs",
@@ -24,12 +25,13 @@ pub fn of(checkout: &Path) -> BTreeSet<String> {
         ("attribute", &source, "this.getAttribute(", ")"),
         ("attribute", &source, "this.hasAttribute(", ")"),
         ("attribute", &source, "const CONTROLS = [", "]"),
+        ("attribute", &attributes, "figure.getAttribute(", ")"),
         ("attribute", &control, "figure.getAttribute(", ")"),
         // Only `highwater docs` reads `still`.
         ("attribute", &pictures, "self.time(", ")"),
-        ("show", &source, "const PARTS = [", "]"),
-        ("show", &source, "const PANELS = [", "]"),
-        ("show", &source, "![...PARTS,", "]"),
+        ("show", &attributes, "const PARTS = [", "]"),
+        ("show", &attributes, "const PANELS = [", "]"),
+        ("show", &attributes, "[...PARTS,", "]"),
         ("parts", &parts, "const NAMES:", "\n];"),
         ("event", &source, "this.#tell(", ")"),
     ] {

@@ -68,7 +68,7 @@ fn no_format_passes_if_a_file_cannot_be_opened() {
 
 #[test]
 fn nothing_to_check_is_no_pass() {
-    for text in ["", "# Kafka\n", "run 10s\n", "kind: ConfigMap\ndata: { a: kafka }\n"] {
+    for text in ["", "# Kafka\n", "kind: ConfigMap\ndata: { a: kafka }\n"] {
         let folder = Folder::with("a.txt", text);
         folder.call(&["drill", "a.txt"], 2);
         folder.call(&["drill", "."], 2);
