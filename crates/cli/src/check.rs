@@ -2,7 +2,6 @@
 
 use crate::failure::Failure;
 use crate::paint::Paint;
-use crate::run::untested;
 use crate::{Answer, excerpt, for_each, source, terminal};
 use highwater_scenario::{Compiled, Lang, Severity, compile};
 use std::io::Write;
@@ -13,7 +12,7 @@ pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     let (mut scripts, mut errors, mut warnings) = (0, 0, 0);
     let answer = for_each(files, lang, |file| {
         let source = source::read(file, lang)?;
-        let Compiled { plan, diagnostics, .. } = compile(&source.text);
+        let Compiled { script, diagnostics, .. } = compile(&source.text);
         let of = |severity| diagnostics.iter().filter(move |d| d.severity() == severity).count();
         if source.is_generated() && of(Severity::Error) == 0 {
             // "0 errors" would read as a verdict on the setup or the logs.
@@ -21,8 +20,9 @@ pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
             writeln!(out, "{said}")?;
             return Err(Failure::Reported);
         }
-        if let Some((reason, help)) = plan.and_then(|plan| untested::if_empty(&plan, lang)) {
-            return Err(Failure::new(format!("{}: {reason}", source.name), help));
+        if script.statements().next().is_none() && of(Severity::Error) == 0 {
+            let x = highwater_words::texts(lang).docs;
+            return Err(Failure::new(format!("{}: {}", source.name, x.nothing), x.nothing_help));
         }
         scripts += 1;
         errors += of(Severity::Error);

@@ -27,7 +27,13 @@ fn limited(events: u64, bytes: u64) -> Run {
 fn the_verdict_begins_with_the_stop_whatever_has_stopped_the_run() {
     let mut by_caller = begun();
     by_caller.advance_to(Time(48_000_000), u32::MAX);
-    expect![[""]].assert_eq(&Verdict::new(&by_caller, Lang::En).lines().join("\n"));
+    let said = Verdict::new(&by_caller, Lang::En).lines().join("\n");
+    expect![[r#"
+        Stopped at 48 s of 240 s. Until then: No acknowledged record was lost.
+        The rest of the script wasn't run, and can change this result.
+        Writes were not interrupted.
+        Reads were not interrupted."#]]
+    .assert_eq(&said);
     for run in [by_caller, limited(5_000, u64::MAX), limited(u64::MAX, 1)] {
         for (lang, _) in Lang::ALL {
             let verdict = Verdict::new(&run, lang);

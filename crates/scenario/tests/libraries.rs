@@ -122,9 +122,8 @@ fn another_library_keeps_the_settings_that_an_old_java_client_lacks() {
 fn each_library_checks_its_position_with_the_brokers_that_it_needs() {
     for library in Library::all().map(|it| it.name) {
         let oldest = match library {
-            "franz-go" => Some((2, 1, 0)),
             "java" | "spring" => Some((2, 3, 0)),
-            "librdkafka" | "kafka-python" => Some((2, 4, 0)),
+            "librdkafka" | "franz-go" | "kafka-python" => Some((2, 4, 0)),
             _ => None,
         };
         for release in Generation::all() {

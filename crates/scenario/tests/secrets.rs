@@ -176,7 +176,8 @@ fn each_password_of_a_jaas_entry_is_masked_in_any_layout() {
         }
     }
     let own = "# a.PlainLoginModule required \\\n#  username=\"app\" user_a=\"Zq7\" \\\n\
-        #  user_b=\"\";\n# expect records lost of user_a = 0\ntopic a\n# user_id=\"42\" is the key\n";
+        #  user_b=\"\";\n# expect records lost of user_a = 0\ntopic a\n\
+        # user_id=\"42\" is the key\n";
     assert_eq!(mask(own), own.replace("Zq7", "***"));
 }
 

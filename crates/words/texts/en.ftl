@@ -2303,7 +2303,7 @@ cause-out-of-sync =
 # $count, $seeds
 cause-chance = It depends on chance: it happens with { $count } of { $seeds } seeds.
 # $seeds, $least, $most
-cause-chance-amount = The number depends on chance: with { $seeds } seeds, it is between { $least } and { $most }.
+cause-chance-amount = The number depends on chance: { $seeds } seeds give { $least } to { $most }.
 # $count, $lines
 cause-untried =
     { $count ->
@@ -7841,7 +7841,7 @@ reason-truncated-first = { $broker } truncated its log to its own stale high wat
 # $replicas, $issue
 reason-only-offsets = Followers compare only offsets in this release, so { $replicas } kept different records ({ $issue }).
 # $replicas, $issue
-reason-offset-without-epoch = A follower learned only an offset, not its leader epoch, so { $replicas } kept different records ({ $issue }).
+reason-offset-without-epoch = A follower learned an offset without its leader epoch, so { $replicas } kept different records ({ $issue }).
 # $broker, $issue
 reason-early-join = { $broker } joined the ISR at the new leader's stale high watermark, and was elected without the records ({ $issue }).
 # $replicas, $issue
@@ -8195,7 +8195,7 @@ remedy-abort-by-hand = Abort the hanging transaction by hand, with kafka-transac
 remedy-no-release = No release fixes this yet.
 remedy-nothing-safe = Nothing that was tried helps without weakening durability.
 # $release, $issue
-remedy-upgrade = upgrade to Kafka { $release } or later, which has the fix ({ $issue })
+remedy-upgrade = upgrade to Kafka { $release } or later ({ $issue })
 remedy-downgrade = use Kafka { $release }, which doesn't have this bug
 remedy-set = set { $settings }
 # $first, $second

@@ -63,12 +63,13 @@ pub async fn take_if_foreign(file: &File) -> bool {
     JsFuture::from(taken).await.is_ok_and(|taken| taken.is_truthy())
 }
 
-/// The text of a file, if there is only one and the page could keep it as a script.
+/// In bytes, as for the tool.
+const SCRIPT_MAX: f64 = 16_777_216.0;
+
+/// The text of a file, if there is only one and it is short enough for a script.
 pub(crate) async fn text_of_one(files: &[File]) -> Option<String> {
     match files {
-        [file] if file.size() <= crate::library::TEXT_MAX as f64 => {
-            JsFuture::from(file.text()).await.ok()?.as_string()
-        }
+        [file] if file.size() <= SCRIPT_MAX => JsFuture::from(file.text()).await.ok()?.as_string(),
         _ => None,
     }
 }

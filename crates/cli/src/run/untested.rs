@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 pub fn reason(plan: &Plan, report: &Report, lang: Lang) -> Option<(String, &'static str)> {
     let (x, schedule) = (highwater_words::texts(lang).docs, &plan.schedule);
     if plan.expectations.is_empty() {
-        return if_empty(plan, lang);
+        let is_empty = schedule.topics.is_empty() && schedule.actions.is_empty();
+        return is_empty.then(|| (x.nothing.to_owned(), x.nothing_help));
     }
     if report.expects.iter().any(|expect| !expect.held) {
         return None;
@@ -32,14 +33,6 @@ pub fn reason(plan: &Plan, report: &Report, lang: Lang) -> Option<(String, &'sta
         (!checks_risk && losses_allowed(expectation)? < worst)
             .then(|| (x.undecided(&line), x.undecided_help))
     })
-}
-
-/// The same for a script that describes no cluster, such as an empty file.
-pub fn if_empty(plan: &Plan, lang: Lang) -> Option<(String, &'static str)> {
-    let (x, schedule) = (highwater_words::texts(lang).docs, &plan.schedule);
-    let is_empty =
-        schedule.topics.is_empty() && schedule.actions.is_empty() && plan.expectations.is_empty();
-    is_empty.then(|| (x.nothing.to_owned(), x.nothing_help))
 }
 
 fn producers<'a>(of: &Expectation, plan: &Plan, report: &'a Report) -> Vec<&'a ProducerReport> {

@@ -69,7 +69,12 @@ impl NetworkClient {
         // It connects again at once, so no batch uses up a retry meanwhile.
         self.connections[silent.position()].state = State::Disconnected { until: now };
         self.insists = match self.insists {
-            Some((broker, left)) if broker == silent => (left > 1).then_some((broker, left - 1)),
+            Some((broker, 1)) if broker == silent => {
+                let all = &self.metadata.brokers;
+                let next = all.iter().find(|other| other.0 > silent.0).or(all.first());
+                next.map(|next| (*next, SILENT_TIMEOUTS))
+            }
+            Some((broker, left)) if broker == silent => Some((broker, left - 1)),
             Some(other) => Some(other),
             None => {
                 let brokers = &self.metadata.brokers;

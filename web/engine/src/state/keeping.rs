@@ -260,7 +260,8 @@ impl State {
             return;
         }
         self.lessons.unparsed = None;
-        let is_edit = *self.changed == *text || !starts_over(&self.text, text);
+        let is_by_control = !text.is_empty() && *self.changed == *text;
+        let is_edit = is_by_control || !starts_over(&self.text, text);
         if !self.own_id().is_some_and(|id| id.is_file() || is_edit) {
             self.keep();
             let id = (!is_blank(text)).then(|| self.begin());

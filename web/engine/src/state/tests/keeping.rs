@@ -101,6 +101,14 @@ fn an_emptied_script_keeps_its_name() {
 }
 
 #[test]
+fn what_is_typed_after_deleting_everything_is_another_script() {
+    let mut browser = Browser::with_editor();
+    browser.begin(A);
+    ["", "b", B].into_iter().for_each(|text| browser.send(Msg::Text(text.into())));
+    assert_eq!(browser.stored(), [B, A]);
+}
+
+#[test]
 fn undoing_a_paste_over_a_script_keeps_both() {
     let mut browser = Browser::with_editor();
     browser.begin(A);

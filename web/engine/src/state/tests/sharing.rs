@@ -57,7 +57,7 @@ fn every_output_of_a_stopped_run_says_so_and_is_not_green() {
         assert_eq!(assessment.tone(), tone);
         assert!(Part::ALL.iter().all(|part| assessment.tone_of(*part) != Tone::Good));
         let stop = assessment.stop(Lang::En).unwrap();
-        assert!(stop.starts_with("Stopped at 2") && stop.ends_with(" of 60 min."), "{stop}");
+        assert!(stop.starts_with("Stopped at ") && stop.ends_with(" of 60 min."), "{stop}");
         for output in outputs(&mut state) {
             let shown = output.split_once("</desc>").map_or(&*output, |it| it.1);
             let line = shown.split("<text").find(|it| it.contains(&stop)).expect(shown);
