@@ -105,10 +105,10 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
     if let Some(file) = &options.replay {
         return replay::run(file, &results, lang);
     }
-    let mut input = input::read(&options.files, options.setup.as_deref(), lang)?;
+    let input = input::read(&options.files, options.setup.as_deref(), lang)?;
     progress::end();
     let hooks = options.hooks.read(&input.script)?;
-    let brokers = listen(&mut input, options.port, lang)?;
+    let brokers = listen(&input, options.port, lang)?;
     let Input { script, caveats, .. } = input;
 
     let (name, printer) = (script.source.name.clone(), Arc::new(Stderr));
@@ -163,13 +163,12 @@ fn start(
 }
 
 /// Takes the ports from `first` on, or else those of the setup.
-fn listen(input: &mut Input, first: Option<u16>, lang: Lang) -> Result<Vec<Broker>, Failure> {
+fn listen(input: &Input, first: Option<u16>, lang: Lang) -> Result<Vec<Broker>, Failure> {
     let (x, schedule) = (texts(lang).cluster, &input.script.plan.schedule);
-    let (brokers, taken) = match first {
-        Some(_) => (highwater_live::listen(schedule, first)?, Vec::new()),
-        None => highwater_live::listen_at(schedule, &input.ports)?,
+    let brokers = match first {
+        Some(_) => highwater_live::listen(schedule, first)?,
+        None => highwater_live::listen_at(schedule, &input.ports, lang)?,
     };
-    input.caveats.extend(taken.iter().map(|port| x.port_taken(&port.to_string())));
     if let Some(setup) = &input.setup {
         let each = brokers.iter().map(|it| format!("{} ({})", it.id, it.address.port()));
         Stderr.tell(&x.of_setup(setup, &Vec::from_iter(each).join(texts(lang).verdict.list)));

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use highwater_protocol::NodeId;
 use highwater_sim::Schedule;
 use highwater_wire::{Closing, frame_length};
+use highwater_words::{Lang, texts};
 use std::collections::BTreeMap;
 use std::io;
 use std::net::{self, SocketAddr};
@@ -47,26 +48,30 @@ pub fn listen(schedule: &Schedule, first: Option<u16>) -> Result<Vec<Broker>, Er
     (0..).zip(schedule.brokers.iter().map(|broker| broker.id)).map(one).collect()
 }
 
-/// Takes each broker's `wanted` port, or else any. Also gives the wanted ports at which a program
-/// might reach something else.
+/// Takes each broker's `wanted` port, and any port for the others. If a wanted port is taken, the
+/// program might write to whatever is there, so that is an error.
 pub fn listen_at(
     schedule: &Schedule,
     wanted: &BTreeMap<NodeId, u16>,
-) -> Result<(Vec<Broker>, Vec<u16>), Error> {
+    lang: Lang,
+) -> Result<Vec<Broker>, Error> {
     let listen = |port| probe::refuse_if_taken(port).and_then(|()| local::listen(&[port])).ok();
     // These come first, so that no other broker gets one of them by chance.
     let bound = wanted.iter().filter_map(|(id, port)| Some((*id, listen(*port)?)));
     let mut bound = BTreeMap::from_iter(bound);
-    let taken = wanted
-        .iter()
-        .filter(|(id, port)| !bound.contains_key(*id) || probe::is_taken_on_ipv6(**port));
-    let taken = taken.map(|(_, port)| *port).collect();
+    let is_taken = |(id, port): &(&NodeId, &u16)| {
+        !bound.contains_key(*id) || probe::is_taken_on_ipv6(**port)
+    };
+    if let Some((_, port)) = wanted.iter().find(is_taken) {
+        let x = texts(lang).cluster;
+        return Err(Error::new(x.port_taken(&port.to_string()), x.port_taken_help));
+    }
     let mut brokers = Vec::new();
     for id in schedule.brokers.iter().map(|broker| broker.id) {
         let (address, listener) = bound.remove(&id).map_or_else(|| local::listen(&[0]), Ok)?;
         brokers.push(Broker { id, address, listener });
     }
-    Ok((brokers, taken))
+    Ok(brokers)
 }
 
 pub fn bootstrap_servers(brokers: &[Broker]) -> String {

@@ -7373,7 +7373,8 @@ cluster-choose-setup = add one of these options:
 cluster-first-setup = The files have several setups, and only the first one runs. For another, add one of these options: { $options }
 # $broker, $brokers
 cluster-not-in-setup = the setup has no broker { $broker }. Its brokers are { $brokers }
-cluster-port-taken = Port { $port } isn't free, so a program that uses it might reach whatever is there, such as a real Kafka. Stop that, or use the addresses in `KAFKA_BOOTSTRAP_SERVERS`.
+cluster-port-taken = port { $port } isn't free, so your program might reach whatever is there, such as a real Kafka
+cluster-port-taken-help = stop that, or choose other ports with `--port` and let the program use `KAFKA_BOOTSTRAP_SERVERS`
 cluster-secured = The setup has listeners with TLS or SASL. These brokers have neither, so your program needs `security.protocol=PLAINTEXT`.
 cluster-shell-variables = Compose would take { $names } from your shell, and Highwater doesn't. If the brokers depend on that, put the values into `.env`.
 cluster-reduced = The setup is too large to run whole, so some of its topics or partitions are missing. Declare those that you need in a script.

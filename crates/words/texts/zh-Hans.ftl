@@ -5262,7 +5262,8 @@ cluster-no-such-setup = 这些文件中没有名为 { $name } 的配置
 cluster-choose-setup = 请加上以下选项之一：
 cluster-first-setup = 这些文件中有多套配置，只运行第一套。要运行其他的，请加上以下选项之一：{ $options }
 cluster-not-in-setup = 这套配置中没有 broker { $broker }。它的 broker 是 { $brokers }
-cluster-port-taken = 端口 { $port } 不可用，使用它的程序可能连到那里的其他服务，例如真实的 Kafka。请停止该服务，或使用 `KAFKA_BOOTSTRAP_SERVERS` 中的地址。
+cluster-port-taken = 端口 { $port } 不可用，你的程序可能连到那里的其他服务，例如真实的 Kafka
+cluster-port-taken-help = 请停止该服务，或用 `--port` 选择其他端口，并让程序使用 `KAFKA_BOOTSTRAP_SERVERS`
 cluster-secured = 这套配置有使用 TLS 或 SASL 的监听器。这里的 broker 两者都不支持，程序需要设置 `security.protocol=PLAINTEXT`。
 cluster-shell-variables = Compose 会从你的 shell 读取 { $names }，Highwater 不会。如果 broker 依赖这些值，请把它们写入 `.env`。
 cluster-reduced = 这套配置太大，无法完整运行，因此缺少部分主题或分区。请在脚本中声明需要的部分。

@@ -5262,7 +5262,8 @@ cluster-no-such-setup = 這些檔案中沒有名為 { $name } 的配置
 cluster-choose-setup = 請加上以下選項之一：
 cluster-first-setup = 這些檔案中有多套配置，只執行第一套。要執行其他的，請加上以下選項之一：{ $options }
 cluster-not-in-setup = 這套配置中沒有 broker { $broker }。它的 broker 是 { $brokers }
-cluster-port-taken = 連接埠 { $port } 無法使用，使用它的程式可能連到那裡的其他服務，例如真實的 Kafka。請停止該服務，或使用 `KAFKA_BOOTSTRAP_SERVERS` 中的位址。
+cluster-port-taken = 連接埠 { $port } 無法使用，你的程式可能連到那裡的其他服務，例如真實的 Kafka
+cluster-port-taken-help = 請停止該服務，或用 `--port` 選擇其他連接埠，並讓程式使用 `KAFKA_BOOTSTRAP_SERVERS`
 cluster-secured = 這套配置有使用 TLS 或 SASL 的監聽器。這裡的 broker 兩者都不支援，程式需要設定 `security.protocol=PLAINTEXT`。
 cluster-shell-variables = Compose 會從你的 shell 讀取 { $names }，Highwater 不會。如果 broker 依賴這些值，請把它們寫入 `.env`。
 cluster-reduced = 這套配置太大，無法完整執行，因此缺少部分 topic 或 partition。請在腳本中宣告需要的部分。

@@ -159,19 +159,11 @@ impl Bench<'_> {
         if let Some(faults) = &faults {
             script = scripts::compile(script.source.text + &faults.from(Time::ZERO), *lang)?;
         }
-        let (schedule, x) = (&script.plan.schedule, texts(*lang).cluster);
-        let (brokers, taken) = match self.test.first_port {
-            None if self.is_alone => listen_at(schedule, &self.test.ports)?,
-            first => (listen(schedule, first)?, Vec::new()),
+        let schedule = &script.plan.schedule;
+        let brokers = match self.test.first_port {
+            None if self.is_alone => listen_at(schedule, &self.test.ports, *lang)?,
+            first => listen(schedule, first)?,
         };
-        if let Some(port) = taken.first() {
-            // The program would be killed again and again while it talks to whatever is there.
-            return Err(x
-                .port_taken(&port.to_string())
-                .trim_end_matches(['.', '。'])
-                .to_owned()
-                .into());
-        }
         let options = Options {
             printer: Arc::new(Quiet),
             page_lang: Some(*lang),

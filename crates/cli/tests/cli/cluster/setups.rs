@@ -55,18 +55,26 @@ fn a_broker_listens_where_the_host_expects_it() {
 }
 
 #[test]
-fn a_taken_port_and_other_rules_are_in_the_verdict_and_its_replay() {
+fn no_program_starts_while_a_port_of_the_setup_is_taken() {
     let other = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let port = other.local_addr().expect("it is bound").port();
     let folder = Folder::with("compose.yml", compose(&format!("'{port}:9092'"), &[]));
+    let refused = folder.call(&["cluster", ".", "--", "echo", "started"], 2);
+    assert!(refused.stdout.is_empty() && refused.stderr.contains(&format!("{port} isn't free")));
+    let cluster = Cluster::start(&folder, &[".", "--port", &free_port().to_string()]);
+    assert!(cluster.responds(1, REQUEST));
+    cluster.end();
+}
+
+#[test]
+fn other_rules_are_in_the_verdict_and_its_replay() {
+    let folder = Folder::with("compose.yml", compose("", &[INSIDE]));
     let cluster = Cluster::start(&folder, &[".", "--report", "a.json", "--journal", "a.journal"]);
     assert!(cluster.responds(1, REQUEST));
-    let (_, told) = cluster.end();
+    let ((_, told), words) = (cluster.end(), "in place of ZooKeeper");
     let replayed = folder.call(&["cluster", "--replay", "a.journal"], 2).stderr;
-    for words in [&*format!("Port {port} isn't free"), "in place of ZooKeeper"] {
-        assert_eq!(told.matches(words).count(), 2, "{told}");
-        assert!(folder.text("a.json").contains(words) && replayed.contains(words), "{replayed}");
-    }
+    assert_eq!(told.matches(words).count(), 2, "{told}");
+    assert!(folder.text("a.json").contains(words) && replayed.contains(words), "{replayed}");
 }
 
 const INSIDE: &str = "KAFKA_ADVERTISED_HOST_NAME=kafka";

@@ -99,7 +99,7 @@ fn a_service_must_work_and_commit_again() {
         (kill, &sink, "then-redoes"),
         (kill, &sink, "then-never-commits"),
         (kill, &sink, "commits-each-tenth"),
-        (kill, &relay, "then-sets-aside"),
+        (kill, &[&relay[..], &["--dead-letters=dead"]].concat(), "then-sets-aside"),
         (kill, &sink, "then-leaks"),
     ]);
     redoing.has(1, &["stalled"], "fetched records again and committed no new input");
