@@ -12,7 +12,8 @@ use std::path::Path;
 use std::{env, fs, process};
 
 /// The tables that the page needs only when somebody brings files, or never.
-const NOT_AT_START: [&str; 4] = ["import", "incident", "cluster", "service"];
+const NOT_AT_START: [&str; 9] =
+    ["cluster", "docs", "drill", "import", "incident", "open", "service", "signpost", "site"];
 
 fn main() {
     println!("cargo::rerun-if-changed=build");

@@ -56,5 +56,5 @@ test("the settings of hundreds of topics end with the cluster's, and a count", a
   await open(page, url + link(`${topics.join("")}run 1s\n`));
   await use(page, ui.settingsToggle).click();
   await page.locator(by("settings")).getByText("200 more not shown").waitFor();
-  assert.deepEqual([await page.locator(by("set-topic")).count(), await page.locator(by("set-cluster")).count()], [100, 1]);
+  assert.deepEqual([await page.locator(ui.setting("topic")).count(), await page.locator(ui.setting("cluster")).count()], [100, 1]);
 });

@@ -57,7 +57,8 @@ test("no key replaces a name that is being invented", async ({ page, url }) => {
     for (const line of lines) {
       await typeAndRest(page, line);
       for (const key of keys) await page.keyboard.press(key);
-      if (keys[0] === "Tab") await field.press("Enter");
+      // Without a completion, Tab leaves the editor.
+      for (const key of keys[0] === "Tab" ? ["Control+End", "Enter"] : []) await field.press(key);
     }
     assert.equal(await script(page), `run 5s\n${lines.join("\n")}\n`, `${keys}`);
   }

@@ -51,7 +51,7 @@ test("the single file opens offline, a broker crashes, and it is saved again", w
   await use(page, ui.quick(1)).click();
   await page.waitForSelector(`${by("broker-1")}[data-status="down"]`);
   const crashed = await script(page);
-  assert.match(await save(page, second), /^odd-text[\w-]*\.html$/);
+  assert.match(await save(page, second), /^odd-text[\w-]*两次\.html$/);
   assert.match(readFileSync(second, "utf8"), /^at 4s crash broker 1$/m);
   await use(page, ui.share).click();
   await says(page, "nobody else can open it");

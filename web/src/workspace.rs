@@ -137,7 +137,7 @@ impl Workspace {
     }
 
     fn free_name(&self) -> String {
-        let name = highwater_words::drill(self.lang()).pasted;
+        let name = highwater_words::bring(self.lang()).pasted;
         let mut names =
             [name.to_owned()].into_iter().chain((2..).map(|it: u32| format!("{name} {it}")));
         names.find(|name| self.files.iter().all(|file| file.name() != *name)).unwrap_or_default()

@@ -59,9 +59,8 @@ pub fn listen_at(
     // These come first, so that no other broker gets one of them by chance.
     let bound = wanted.iter().filter_map(|(id, port)| Some((*id, listen(*port)?)));
     let mut bound = BTreeMap::from_iter(bound);
-    let is_taken = |(id, port): &(&NodeId, &u16)| {
-        !bound.contains_key(*id) || probe::is_taken_on_ipv6(**port)
-    };
+    let is_taken =
+        |(id, port): &(&NodeId, &u16)| !bound.contains_key(*id) || probe::is_taken_on_ipv6(**port);
     if let Some((_, port)) = wanted.iter().find(is_taken) {
         let x = texts(lang).cluster;
         return Err(Error::new(x.port_taken(&port.to_string()), x.port_taken_help));

@@ -167,7 +167,7 @@ impl Consumer {
             }
             Input::Disconnected(connection) => self.network.disconnected(*connection, out),
             Input::Command(Command::SetConsuming(on)) => self.consuming = *on,
-            Input::Command(command) => unreachable!("{command:?} is not for a consumer"),
+            Input::Command(_) => unreachable!("this command is not for a consumer"),
         }
         self.run(out);
     }

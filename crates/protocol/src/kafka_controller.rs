@@ -210,7 +210,7 @@ impl KafkaController {
             (Waiting::Read, response) => self.read(response, io),
             // Another controller is there already; the session's end is about to be heard of.
             (_, ZooKeeperResponse::ControllerMoved) => self.steps.clear(),
-            (waiting, response) => unreachable!("{response:?} is no answer to {waiting:?}"),
+            _ => unreachable!("ZooKeeper answers each request in its kind"),
         }
         self.run(io);
     }
@@ -229,7 +229,7 @@ impl KafkaController {
                 self.note(id, state);
                 self.next(vec![Step::CheckReassignment(id)], io.out);
             }
-            other => unreachable!("{other:?} answers no read"),
+            _ => unreachable!("this answers no read"),
         }
     }
 

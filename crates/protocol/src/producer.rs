@@ -221,7 +221,7 @@ impl Producer {
             }
             Input::Command(Command::BeginTransaction) => self.own().is_begun = true,
             Input::Command(Command::EndTransaction(decision)) => self.ask_to_end(*decision, out),
-            other => unreachable!("{other:?} is not for a producer"),
+            _ => unreachable!("this input is not for a producer"),
         }
     }
 

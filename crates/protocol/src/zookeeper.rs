@@ -225,7 +225,7 @@ impl ZooKeeper {
                 let state = self.image.partition(id).expect("only partitions with state are read");
                 ZooKeeperResponse::Partition(id, state.clone())
             }
-            other => unreachable!("{other:?} is not a read"),
+            _ => unreachable!("this request is not a read"),
         }
     }
 

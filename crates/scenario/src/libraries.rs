@@ -63,8 +63,9 @@ impl Library {
 
     /// Whether brokers of `release` are new enough for its use of a KIP.
     pub(crate) fn can_use(self, kip: &str, release: Generation) -> bool {
-        let oldest = |name| generation::find(name).expect("the table names releases").version();
-        self.pairs("needs").all(|(own, name)| own != kip || oldest(name) <= release.version())
+        let is_met =
+            |name| generation::find(name).is_ok_and(|it| it.version() <= release.version());
+        self.pairs("needs").all(|(own, name)| own != kip || is_met(name))
     }
 
     /// Internal: whether the library has nothing for a setting, or doesn't implement a KIP.

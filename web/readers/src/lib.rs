@@ -100,7 +100,7 @@ fn is_own(file: &Input) -> bool {
 }
 
 fn is_pasted(file: &Input, lang: Lang) -> bool {
-    file.name.starts_with(highwater_words::drill(lang).pasted)
+    file.name.starts_with(highwater_words::bring(lang).pasted)
 }
 
 fn fragment(script: &str) -> Option<String> {

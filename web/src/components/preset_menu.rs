@@ -117,7 +117,8 @@ fn List(props: &ListProps) -> Html {
                 <h2>{ x.lessons }</h2>
                 <ul>{ for scripts.lessons.iter().map(|lesson| lesson_item(&ui, lesson)) }</ul>
             }
-            <OwnScripts view={view.clone()} list={list.clone()} {found} />
+            // Yew loses its place beside a component that draws nothing.
+            <div><OwnScripts view={view.clone()} list={list.clone()} {found} /></div>
             { examples }
             if scripts.examples.is_empty() && scripts.lessons.is_empty() {
                 <p class="muted" role="status">{ x.no_example }</p>

@@ -69,7 +69,7 @@ pub fn WorkspacePanel() -> Html {
 }
 
 fn stage(own: &Workspace, lang: Lang) -> Html {
-    let (t, x) = (highwater_words::drill(lang), highwater_words::page(lang));
+    let (t, x) = (highwater_words::bring(lang), highwater_words::page(lang));
     let again = html! {
         <button onclick={changing(Workspace::ask)} data-testid="again">{ t.try_again }</button>
     };

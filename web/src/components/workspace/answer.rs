@@ -119,7 +119,7 @@ fn items(own: &Workspace, all: &[Item], lang: Lang) -> Html {
 
 /// `is_named` if its file stands right before it.
 fn place(own: &Workspace, place: &Place, is_named: bool, lang: Lang) -> Html {
-    let is_pasted = place.file.starts_with(highwater_words::drill(lang).pasted);
+    let is_pasted = place.file.starts_with(highwater_words::bring(lang).pasted);
     let words = match is_named || is_pasted && own.files.len() == 1 {
         true => i18n::texts(lang).log_line(&place.line.to_string()),
         false => format!("{}:{}", place.file, place.line),

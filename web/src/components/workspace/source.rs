@@ -15,7 +15,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 pub fn source(ui: &Ui, own: &Workspace) -> Html {
-    let (x, t) = (i18n::texts(ui.lang), highwater_words::drill(ui.lang));
+    let (x, t) = (i18n::texts(ui.lang), highwater_words::bring(ui.lang));
     let back = ui.on.reform(|_: MouseEvent| {
         dom::focus("[data-testid=presets]");
         Msg::Desk(Desk::Script)
@@ -49,7 +49,7 @@ pub fn source(ui: &Ui, own: &Workspace) -> Html {
 
 /// A paste never gets here (`start/brought.js`), but typed text does.
 fn field(own: &Workspace, lang: Lang) -> Html {
-    let (t, is_lookup) = (highwater_words::drill(lang), own.search.is_some());
+    let (t, is_lookup) = (highwater_words::bring(lang), own.search.is_some());
     let hint = match own.files.is_empty() {
         _ if is_lookup => i18n::texts(lang).look_up_more,
         true => t.paste_here,
@@ -88,7 +88,7 @@ fn origins(own: &Workspace) -> Vec<String> {
 
 fn chip(origin: String, lang: Lang) -> Html {
     let (words, label) =
-        (origin.clone(), format!("{} {origin}", highwater_words::drill(lang).remove));
+        (origin.clone(), format!("{} {origin}", highwater_words::bring(lang).remove));
     let remove = changing(move |it| {
         dom::focus(".source .more");
         it.remove(&origin);
