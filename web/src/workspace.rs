@@ -13,7 +13,6 @@ use crate::view::{Query, View};
 use crate::wire::encode;
 use highwater_web_messages::secrets::is_for_editor;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use web_sys::File;
 use yew::Callback;
 
@@ -34,7 +33,7 @@ pub enum Stage {
 pub struct Applied {
     pub patch: Patch,
     pub counts: Vec<(String, usize)>,
-    edits: BTreeMap<String, String>,
+    edits: Vec<(String, String)>,
 }
 
 #[derive(Clone, Default)]
@@ -43,7 +42,7 @@ pub struct Workspace {
     readers: Option<Readers>,
     pub files: Vec<File>,
     /// The texts that take the place of files, by their names.
-    pub edits: BTreeMap<String, String>,
+    pub edits: Vec<(String, String)>,
     /// The last file's text, if it was pasted.
     pasted: Option<String>,
     /// A text to look up. The files wait meanwhile.
@@ -109,6 +108,11 @@ async fn open_without_readers(brought: Brought) {
     read(|it| it.engine.clone()).send(script.map_or(Msg::Desk(Desk::Brought), import));
 }
 
+/// The last edit of a file counts.
+fn edit_of<'a>(edits: &'a [(String, String)], name: &str) -> Option<&'a String> {
+    edits.iter().rfind(|(own, _)| own == name).map(|(_, text)| text)
+}
+
 impl Workspace {
     fn lang(&self) -> Lang {
         self.engine.page().map(|page| page.appearance.lang).unwrap_or_default()
@@ -145,7 +149,7 @@ impl Workspace {
 
     fn forget(&mut self, is_meant: impl Fn(&str) -> bool) {
         self.files.retain(|file| !is_meant(&file.name()));
-        self.edits.retain(|name, _| !is_meant(name));
+        self.edits.retain(|(name, _)| !is_meant(name));
     }
 
     /// Removes a file, or a folder whose name ends with `/`.
@@ -183,7 +187,8 @@ impl Workspace {
             .readers
             .get_or_insert_with(|| Readers::start(lang, |reply| change(|it| it.hear(reply))));
         let current = |file: &File| {
-            let edited = self.edits.get(&file.name()).map(|text| brought::file(&file.name(), text));
+            let edited =
+                edit_of(&self.edits, &file.name()).map(|text| brought::file(&file.name(), text));
             edited.unwrap_or_else(|| file.clone())
         };
         readers.ask(self.files.iter().map(current), self.checks, self.search.as_deref());
@@ -242,11 +247,12 @@ impl Workspace {
     /// The text of a file that can be edited.
     pub fn text(&self, name: &str) -> Option<&str> {
         let (_, read) = self.answer.as_ref()?.files.iter().find(|(own, _)| own == name)?;
-        Some(self.edits.get(name).unwrap_or(read))
+        Some(edit_of(&self.edits, name).unwrap_or(read))
     }
 
     pub fn edit(&mut self, name: String, text: String) {
-        self.edits.insert(name.clone(), text);
+        self.edits.retain(|(own, _)| *own != name);
+        self.edits.push((name.clone(), text));
         (self.place, self.checks) = (Some(Place { file: name, line: 0 }), true);
         let later = clock::after(REST_MS, || change(Workspace::check));
         self.rest.replace(later).into_iter().for_each(clock::cancel);

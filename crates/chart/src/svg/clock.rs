@@ -4,7 +4,7 @@ use super::Num;
 use crate::look::SMALL;
 use crate::picture::sketch::{Pen, path, rounded};
 use crate::shapes::{Anchor, Chart, Class, Rect};
-use highwater_protocol::Time;
+use highwater_protocol::{Time, order};
 
 /// A line that passes behind the chart's labels, and a pill that replaces those of its axis.
 /// `wall` is the instant by the wall clock, if the axis shows that.
@@ -21,7 +21,7 @@ pub(crate) fn clock(chart: &mut Chart, time: Time, wall: Option<String>) -> Stri
     });
     let mut gaps = chart.clock_gaps();
     gaps.retain(|gap| (gap.x..gap.right()).contains(&x));
-    gaps.sort_by(|one, other| one.y.total_cmp(&other.y));
+    order::sort_by(&mut gaps, |one, other| one.y.total_cmp(&other.y));
     let (mut markup, mut y) = (String::new(), chart.plot().y);
     for gap in gaps.iter().chain([&pill]) {
         if y < gap.y {

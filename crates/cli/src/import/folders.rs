@@ -91,7 +91,7 @@ impl Gathered {
         }
         // The later file counts, so `compose.override.yml` must follow `compose.yml`.
         paths.sort_by_cached_key(|path| path.with_extension(""));
-        let stage = Stage::new(texts(lang).drill.reading, paths.len() as u64);
+        let stage = Stage::new(texts(lang).bring.reading, paths.len() as u64);
         for (done, path) in (0..).zip(&paths) {
             stage.set(done);
             match Text::read(&path.strip_prefix(".").unwrap_or(path).to_string_lossy(), lang) {
