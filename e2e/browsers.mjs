@@ -1,6 +1,7 @@
 // The first minute, a link, copying, an embed, the article and the single file in another browser than Chromium. Takes the page from dist/.
+// Both need a display: without one, Firefox's clipboard takes no picture.
 //   node e2e/browsers.mjs firefox PROGRAM     by WebDriver BiDi
-//   node e2e/browsers.mjs webkit PROGRAM      PROGRAM is WebKitGTK's driver; it needs a display
+//   node e2e/browsers.mjs webkit PROGRAM      PROGRAM is WebKitGTK's driver
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -28,7 +29,7 @@ async function until(what, ask) {
 }
 
 async function firefox(executablePath) {
-  const browser = await puppeteer.launch({ browser: "firefox", executablePath, timeout: 120_000 });
+  const browser = await puppeteer.launch({ browser: "firefox", executablePath, headless: false, timeout: 120_000 });
   const tab = await browser.newPage();
   await tab.setViewport({ width: 1366, height: 768 });
   return {
@@ -98,12 +99,12 @@ async function saveAndOpen(path) {
   await browser.go(`${pathToFileURL(path)}?lang=en`);
 }
 
-/** What the reader gets by pasting into another page: a text, or the type of a file. */
+/** What the reader gets by pasting into another page: a text, or the word "picture". */
 async function pasted() {
-  const keep = "window.pasted = event.clipboardData.getData('text') || event.clipboardData.files[0]?.type";
+  const keep = "window.pasted = event.clipboardData.getData('text')";
   await browser.go(site.put("paste.html", `<!doctype html><div contenteditable onpaste="${keep}">Here</div>`));
   await browser.paste("div");
-  return until("the paste", () => browser.evaluate("window.pasted"));
+  return until("the paste", () => browser.evaluate("window.pasted || (document.images[0]?.naturalWidth > 1000 && 'picture')"));
 }
 
 const SCRIPT = "topic shared replicas=[1,2,3]\nproducer web acks=1 rate=20/s\nat 5s pause brokers 2..3 for 2s\nat 6s crash broker 1\nrun 30s\n";
@@ -157,7 +158,7 @@ const tests = {
   },
 
   async "a link, embed code, Markdown and a picture are copied"() {
-    const forms = { link: /^http.*#d1:/, html: /^<iframe.*"border: 0"/s, mdx: /\{\{ border: 0 \}\}/, markdown: /^\[!\[shared/, picture: /^image\/png$/ };
+    const forms = { link: /^http.*#d1:/, html: /^<iframe.*"border: 0"/s, mdx: /\{\{ border: 0 \}\}/, markdown: /^\[!\[shared/, picture: /^picture$/ };
     for (const [form, expected] of Object.entries(forms)) {
       await browser.go(`${site.url}?lang=en${FRAGMENT}`);
       await text(".verdict.bad");

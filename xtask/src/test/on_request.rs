@@ -11,16 +11,14 @@ use std::process::Command;
 /// Builds the page for release, and tries it in Firefox or WebKit.
 pub fn other_browser(context: &Context, part: Part) -> Result<bool> {
     let workshop = setup::run(context, &[Need::Wasm, Need::Release])?;
-    let (mut test, name, program) = if part == Part::Firefox {
-        let program = setup::program(context, &["firefox-esr", "firefox"], &["firefox-esr"])?;
-        (workshop.command("node"), "firefox", program)
+    let (name, program) = if part == Part::Firefox {
+        ("firefox", setup::program(context, &["firefox-esr", "firefox"], &["firefox-esr"])?)
     } else {
-        let program = setup::program(context, &["WebKitWebDriver"], &["webkit2gtk-driver"])?;
-        setup::program(context, &["xvfb-run"], &["xvfb", "xauth"])?;
-        let mut xvfb = workshop.command("xvfb-run");
-        xvfb.args(["--auto-servernum", "--server-args=-screen 0 1440x900x24", "node"]);
-        (xvfb, "webkit", program)
+        ("webkit", setup::program(context, &["WebKitWebDriver"], &["webkit2gtk-driver"])?)
     };
+    setup::program(context, &["xvfb-run"], &["xvfb", "xauth"])?;
+    let mut test = workshop.command("xvfb-run");
+    test.args(["--auto-servernum", "--server-args=-screen 0 1440x900x24", "node"]);
     let mut tally = Tally::default();
     if build_page(Build::Release, &workshop, &mut tally)? {
         tally.tests(name, test.args(["e2e/browsers.mjs", name]).arg(program))?;

@@ -30,7 +30,7 @@ pub enum Part {
     /// Lints, types and tests of the recorder and the clients; needs Python, Go, JDK 17, Maven and
     /// gcc
     Recorder,
-    /// The first minute, a link and an embed in Firefox; only if asked for
+    /// The first minute, copying and an embed in Firefox; only if asked for, needs xvfb
     Firefox,
     /// The same in WebKit; only if asked for, needs Debian's webkit2gtk-driver and xvfb
     Webkit,
