@@ -159,6 +159,19 @@ test("a new file is created with the first script", async ({ page }) =>
     await holds(file, SCRIPT);
   }));
 
+test("an earlier note doesn't cover the one that says that the file isn't saved", async ({ page, context }) =>
+  withFile(page, SCRIPT, async ({ url, file }) => {
+    chmodSync(file, 0o444);
+    await open(page, url);
+    await write(page, `${SCRIPT}# more\n`);
+    await page.locator(by("file-note")).waitFor();
+    await context.route("**/file/*", (route) =>
+      route.request().method() === "GET" ? route.continue() : route.fulfill({ status: 204, body: "" }),
+    );
+    await write(page, `${SCRIPT}# again\n`);
+    await Promise.all([page.waitForEvent("download"), use(page, ui.saveScript).click()]);
+  }));
+
 test("the tool answers many connections that open at once", async ({ page }) =>
   withFile(page, SCRIPT, async ({ url }) => {
     // Like a browser, this keeps connections open.

@@ -1,6 +1,7 @@
 //! `highwater advise`: what would have helped.
 
 use crate::arguments::Advise;
+use crate::failure::Failure;
 use crate::progress::Stage;
 use crate::run::{Checks, Ran, SLICE, ran};
 use crate::search::{self, Scope};
@@ -96,7 +97,7 @@ fn against_failures(scope: &Scope<'_>, source: &source::Source, out: &mut impl W
     let report = search::with_progress(&search, threads, lang);
     let Some(finding) = report.findings.first() else {
         writeln!(out, "{}", search.summary(&report, lang).join("\n"))?;
-        return Ok(true);
+        return if search.is_inconclusive(&report) { Err(Failure::Reported) } else { Ok(true) };
     };
     let finding = search.shrunk(finding);
     search::tell(&finding, lang, out)?;

@@ -12,6 +12,7 @@ use highwater_scenario::Lang;
 use highwater_scenario::link::PLAYGROUND;
 use highwater_scenario::literal::Duration;
 use highwater_search::{Budget, FAULTS, SCHEDULES, SCHEDULES_MAX};
+use std::convert::Infallible;
 use std::num::{NonZeroU64, ParseIntError};
 use std::path::PathBuf;
 
@@ -412,7 +413,7 @@ pub struct Render {
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub at: Option<Time>,
     /// Title of a card, a slide or an animation [default: the script's]
-    #[arg(long, value_name = "TEXT")]
+    #[arg(long, value_name = "TEXT", value_parser = masked)]
     pub title: Option<String>,
     /// Width of the picture in pixels; a PNG has twice as many [default: 960; 1024 for the card,
     /// and 1280 for a GIF]
@@ -506,6 +507,10 @@ impl From<Colours> for Theme {
 pub fn time(text: &str) -> Result<Time, String> {
     let wanted = "write a number and a unit, such as 12.5s, 300ms or 2m";
     Duration::parse(text).map(|length| Time(length.micros)).ok_or_else(|| wanted.to_owned())
+}
+
+fn masked(text: &str) -> Result<String, Infallible> {
+    Ok(highwater_scenario::secrets::mask(text).into_owned())
 }
 
 fn schedules(text: &str) -> Result<u64, ParseIntError> {

@@ -40,7 +40,7 @@ Lost records fail the run. To expect a loss on purpose, write a line such as
 `expect records lost > 0` into the script.
 
 Exit status: 0 passed; 1 failed; 2 can't tell, as when nothing connected, a fault never happened,
-or a limit or a signal stopped the run.";
+or a limit was reached. A run that a signal stopped never passes.";
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]

@@ -7,17 +7,16 @@ use crate::source::{self, Source};
 use crate::{Answer, excerpt, run};
 use highwater_protocol::Time;
 use highwater_scenario::link::{self, View};
-use highwater_scenario::{Lang, compile, has_errors};
+use highwater_scenario::{Lang, compile, format, has_errors};
 use std::io::Write;
 
 pub fn run(options: &Link, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
     check(&source, options.at, "link")?;
     let view = View { time: options.at, ..View::default() };
-    let text = source.to_share();
     let made = match options.codec {
-        Codec::D1 => link::encode(&text, &view),
-        Codec::P => link::encode_plain(&text, &view),
+        Codec::D1 => link::encode(&source.text, &view),
+        Codec::P => link::encode_plain(&source.text, &view),
     };
     let fragment =
         made.map_err(|error| format!("can't make a link to {}: {error}", source.name))?;
@@ -26,7 +25,7 @@ pub fn run(options: &Link, lang: Lang, out: &mut impl Write) -> Answer {
     let before =
         earlier.map(|earlier| link::encode_before(&earlier.to_share())).unwrap_or_default();
     let address = format!("{}{fragment}{before}", options.base);
-    prove(&address, &text, &view, options.codec)?;
+    prove(&address, &source.to_share(), &view)?;
     writeln!(out, "{address}")?;
     Ok(true)
 }
@@ -48,12 +47,9 @@ pub fn check(source: &Source, at: Option<Time>, made: &str) -> Result<(), Failur
 }
 
 /// Reads the whole address as a stranger would: it has to give script and view back.
-fn prove(address: &str, text: &str, view: &View, codec: Codec) -> Result<(), Failure> {
-    let expected = match codec {
-        Codec::D1 => highwater_scenario::format(text),
-        Codec::P => text.to_owned(),
-    };
-    let faithful = link::decode(address).is_ok_and(|it| it.text == expected && it.view == *view);
+fn prove(address: &str, text: &str, view: &View) -> Result<(), Failure> {
+    let faithful =
+        link::decode(address).is_ok_and(|it| format(&it.text) == format(text) && it.view == *view);
     if faithful {
         return Ok(());
     }

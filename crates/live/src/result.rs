@@ -194,8 +194,8 @@ impl Judge<'_> {
             .expectations
             .iter()
             .any(|it| !it.measure.counts_records() && !it.measure.is_about_groups());
-        let plan = &self.script.plan;
-        let checks_any = !plan.expectations.is_empty() || !plan.schedule.producers.is_empty();
+        let checks_any = self.expected(Measure::Acknowledged, Subject::Program).next().is_some()
+            || !self.script.plan.schedule.producers.is_empty();
         let idle = |sentence: &str| match has_fault {
             _ if checks_cluster => (Passed, sentence.to_owned()),
             // A client that a fault keeps from every leader sends no record at all.

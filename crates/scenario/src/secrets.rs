@@ -87,7 +87,7 @@ fn is_placeholder(value: &str) -> bool {
     let word = value.trim_end_matches(',').to_ascii_lowercase();
     ["", MASK, "...", "|", "|-", ">", ">-", "{", "["].contains(&value)
         || ["true", "false", "null", "none", "yes", "no"].contains(&&*word)
-        || value.starts_with('<') && value.ends_with('>')
+        || value.starts_with('<') && value.ends_with('>') && !value.contains(char::is_numeric)
         || variable.is_some_and(is_variable)
 }
 

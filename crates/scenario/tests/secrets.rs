@@ -165,6 +165,14 @@ fn each_password_of_a_jaas_entry_is_masked_in_any_layout() {
          user_b='Zq7';\"",
         "brokers 1..3 # a.PlainLoginModule required user_a=\"Zq7\"\n  # and user_b=\"Zq7\" too",
         "at 1s note \"a.PlainLoginModule required user_a='Zq7' user_b=Zq7\"",
+        r#"at 1s note "a.PlainLoginModule required password="Zq7" user_a=\"Zq7\";""#,
+        r#"at 1s note "password=\"Zq7\"""#,
+        "at 1s note \"password=Zq7",
+        r#"# a.PlainLoginModule required password=/* prod */"Zq7" user_a /* x */ ="Zq7";"#,
+        r#"# a.PlainLoginModule required "user_a b"="Zq7" user_c="<Zq7>";"#,
+        r#"# Our file has `password="Zq7"` and `user_admin="Zq7"`"#,
+        r#"# 密码：password="Zq7"，user_admin="Zq7"；"#,
+        "# spring.kafka.jaas.options.user_admin=Zq7",
     ];
     for entry in all.chain(in_statements.map(String::from)) {
         for end in ["\n", "\r\n"] {

@@ -13,7 +13,7 @@ use highwater_explain::message::{
 use highwater_protocol::Micros;
 use highwater_scenario::{Lang, Plan, compile};
 use highwater_sim::pause::at_once;
-use highwater_sim::{Run, Schedule};
+use highwater_sim::{Progress, Run, Schedule};
 use highwater_words::{SearchTexts, texts};
 
 impl Finding {
@@ -117,7 +117,9 @@ impl Search {
         let schedules = count(report.schedules);
         match (report.findings.len(), &self.space) {
             (0, Space::Random { .. }) => vec![t.nothing_random(&schedules)],
-            (0, Space::Script { .. }) if self.plan().is_some_and(|it| has_no_target(&it)) => {
+            (0, Space::Script { budget, .. })
+                if self.plan().is_some_and(|it| has_no_target(&it, budget)) =>
+            {
                 vec![t.no_records.to_owned()]
             }
             (0, Space::Script { budget, .. }) => {
@@ -166,7 +168,9 @@ impl Search {
         };
         let is_too_short =
             report.covered.elections == 0 && needed_for_failover(&plan.schedule, budget).is_some();
-        report.findings.is_empty() && (has_no_target(&plan) || is_too_short)
+        let has_racks = plan.schedule.racks().next().is_some();
+        let has_no_fault = !has_racks && budget.0.iter().all(|(kind, _)| *kind == Kind::Rack);
+        report.findings.is_empty() && (is_too_short || has_no_fault || has_no_target(&plan, budget))
     }
 
     fn plan(&self) -> Option<Plan> {
@@ -175,9 +179,26 @@ impl Search {
     }
 }
 
-/// Whether a script has no record to lose, and no expectation to fail.
-fn has_no_target(plan: &Plan) -> bool {
-    plan.schedule.producers.is_empty() && plan.expectations.is_empty()
+/// Whether a script has no acknowledged record to lose, and no expectation to fail.
+fn has_no_target(plan: &Plan, budget: &Budget) -> bool {
+    if !plan.expectations.is_empty() {
+        return false;
+    }
+    // Most runs acknowledge a record at once, so the rest of them is spared.
+    let (mut run, mut events) = (Run::new(plan.schedule.clone()), 1_000);
+    loop {
+        let has_ended = run.advance(events) == Progress::Done;
+        let producers = run.outcome().producers;
+        if producers.iter().any(|it| it.acknowledged > 0) {
+            return false;
+        }
+        if has_ended {
+            let gets_bursts =
+                budget.has(Kind::Burst) && producers.iter().any(|it| it.produced == 0);
+            return !gets_bursts;
+        }
+        events *= 2;
+    }
 }
 
 /// How long a run has to be for a new leader after a crash, if this one isn't.

@@ -2731,7 +2731,7 @@ search-racks =
 # $elections, $isr-changes, $truncations, $courses
 search-covered = Schedules with a leader election: { $elections }; with an ISR change: { $isr-changes }; with a truncated log: { $truncations }. Different courses of events: { $courses }.
 search-nothing-random = Nothing found in { $count } random schedules: every guarantee of Kafka held. This isn't a proof.
-search-no-records = Can't tell: the script sends no records, so none could be lost. Add a producer.
+search-no-records = Can't tell: the script has no acknowledged records, so none could be lost. Add a producer that can write.
 search-found =
     { $count ->
         [one] Found in the first schedule.
@@ -6037,7 +6037,7 @@ import-other-cluster-id = the nodes have different cluster ids, so they may not 
 import-removes-data = this command may delete the node's data at every start. Take `rm` out of it
 import-other-brokers = the listing has brokers that the other files don't run: { $ids }. Check the listing alone, or with the files of its own cluster. For Strimzi, `kubectl get kafka,kafkanodepool -o yaml` has the real ids
 import-outside-zookeeper = `{ $name }` names ZooKeeper servers that these files don't run, so they show only a part of a cluster. Add the `zoo.cfg` of these servers. Or add the output of `kafka-topics --describe` and `kafka-broker-api-versions`
-import-no-ensemble = the files don't show that the ZooKeeper servers form one ensemble. Each needs an id of its own, and the same list of at least three servers. Correct that, or add the file with the list: `zoo.cfg`, or the output of `zkCli.sh config`
+import-no-ensemble = the files don't show that the ZooKeeper servers form one ensemble. Each needs an id of its own, and the same list of at least three servers, without groups or weights. Correct that, or add the file with the list: `zoo.cfg`, or the output of `zkCli.sh config`
 import-same-address = `{ $name }` gives several servers the same address. Give each server its own
 import-only-default = `{ $name }` has only its default here, and your deployment can override that. Set it in `.env` or a `.tfvars` file, or write the value in its place
 import-zones-assumed = the files don't name your zones. With fewer than three, one zone's failure can stop writes. Add the output of `kafka-broker-api-versions`
@@ -6375,10 +6375,14 @@ docs-none = there is no script in these documents, so nothing was checked
 docs-none-help = write each script in a block of the language `hw`, or name another folder
 docs-nothing = the script has no topic and no failure, so there is nothing to check
 docs-nothing-help = write a script; `highwater presets` lists examples
-docs-unreached = can't tell: line { $line } comes after the end of the run, so the expectations weren't tested against it
+docs-unreached = can't tell: line { $line } comes at or after the end of the run, so the expectations weren't tested against it
 docs-unreached-help = make the run longer, or remove that line
 docs-no-records = can't tell: line { $line } is about records, but none were sent
 docs-no-records-help = add a producer that sends records during the run
+docs-none-acknowledged = can't tell: line { $line } is about lost records, but none were acknowledged
+docs-none-processed = can't tell: line { $line } is about a group's records, but no group processed any
+docs-no-transactions = can't tell: line { $line } is about transactions, but the script has no transactions
+docs-missing-help = change the script so that this line could fail, or remove the line
 docs-undecided = can't tell: line { $line } limits the lost records, but the run ends while records are still at risk
 docs-undecided-help = end the failures and make the run longer, or say what you expect with `expect records at risk`
 docs-no-script = this figure has no script

@@ -112,7 +112,8 @@
     notes.innerHTML = '<div class="note" data-testid="file-note"><span></span><button>OK</button></div>';
     notes.querySelector("span").textContent = sentence;
     notes.querySelector("button").onclick = () => notes.remove();
-    document.body.append(notes);
+    // The page's own notes lie over it, such as that the file isn't saved.
+    document.body.prepend(notes);
   }
 
   /** Shows what another program has written into the file. */

@@ -1,6 +1,11 @@
 //! A run that has checked nothing is no pass.
 
 use highwater_report::{ProducerReport, Report};
+use highwater_scenario::ast::Measure::{
+    Aborted, Acknowledged, AtRisk, DuplicatedValues, Errors, Exposed, Hanging, Hidden, Lost,
+    LostValues, Pending, Processed, Produced, Refused, Repeated, Skipped, TimedOut, Unwritten,
+    WrittenAgain,
+};
 use highwater_scenario::ast::{Comparison, Expected, Measure};
 use highwater_scenario::{Expectation, Lang, Plan, Subject};
 use std::collections::BTreeMap;
@@ -18,19 +23,36 @@ pub fn reason(plan: &Plan, report: &Report, lang: Lang) -> Option<(String, &'sta
     // The end of a fault has the fault's line, and may well come after the run.
     let mut has_happened = BTreeMap::new();
     for (line, action) in plan.action_lines.iter().zip(&schedule.actions) {
-        *has_happened.entry(line).or_default() |= action.at <= schedule.end;
+        *has_happened.entry(line).or_default() |= action.at < schedule.end;
     }
     if let Some((line, false)) = has_happened.into_iter().find(|(_, happened)| !happened) {
         return Some((x.unreached(&line.to_string()), x.unreached_help));
     }
-    let checks_risk = plan.expectations.iter().any(|it| it.measure == Measure::AtRisk);
+    let checks = |measure| plan.expectations.iter().any(|it| it.measure == measure);
     plan.expectations.iter().find_map(|expectation| {
         let (line, own) = (expectation.line.to_string(), producers(expectation, plan, report));
-        if is_about_fates(expectation.measure) && own.iter().all(|it| it.produced == 0) {
+        let measure = expectation.measure;
+        if is_about_fates(measure) && own.iter().all(|it| it.produced == 0) {
             return Some((x.no_records(&line), x.no_records_help));
         }
+        let missing = match measure {
+            Lost | LostValues | AtRisk if own.iter().all(|it| it.acknowledged == 0) => {
+                let is_meant = [Acknowledged, Refused, TimedOut, Pending].into_iter().any(checks);
+                (!is_meant).then(|| x.none_acknowledged(&line))
+            }
+            Skipped | Repeated | WrittenAgain | Unwritten if is_idle(expectation, report) => {
+                (!checks(Processed)).then(|| x.none_processed(&line))
+            }
+            Aborted | Hanging | Hidden | Exposed if !schedule.has_transactions() => {
+                Some(x.no_transactions(&line))
+            }
+            _ => None,
+        };
+        if let Some(reason) = missing {
+            return Some((reason, x.missing_help));
+        }
         let worst = own.iter().map(|it| it.lost + it.at_risk).sum();
-        (!checks_risk && losses_allowed(expectation)? < worst)
+        (!checks(AtRisk) && losses_allowed(expectation)? < worst)
             .then(|| (x.undecided(&line), x.undecided_help))
     })
 }
@@ -47,13 +69,22 @@ fn producers<'a>(of: &Expectation, plan: &Plan, report: &'a Report) -> Vec<&'a P
 
 /// Whether it counts what became of records that were sent.
 fn is_about_fates(measure: Measure) -> bool {
-    measure != Measure::Produced && (measure.counts_records() || measure.counts_records_of_groups())
+    matches!(measure, LostValues | DuplicatedValues | Errors)
+        || measure != Produced && (measure.counts_records() || measure.counts_records_of_groups())
+}
+
+/// Whether the groups that it is about did nothing with any record.
+fn is_idle(expectation: &Expectation, report: &Report) -> bool {
+    let mut groups = (0..).zip(report.groups.iter().flatten());
+    groups.all(|(id, group)| match expectation.subject {
+        Subject::Group(own) if own != id => true,
+        _ => group.processed + group.skipped == 0,
+    })
 }
 
 /// How many records may be lost by the end of the run, if that is what it limits.
 fn losses_allowed(expectation: &Expectation) -> Option<u64> {
-    let Expectation { measure: Measure::Lost, at: None, comparison, value, .. } = expectation
-    else {
+    let Expectation { measure: Lost, at: None, comparison, value, .. } = expectation else {
         return None;
     };
     match (comparison, value) {

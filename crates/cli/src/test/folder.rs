@@ -75,8 +75,13 @@ fn again(words: Vec<String>, scenario: Option<&str>) -> String {
         }
     }
     kept.extend(scenario.into_iter().flat_map(|name| ["--only", name]).map(str::to_owned));
+    let mut previous = String::new();
     let quoted = |word: String| {
-        let word = secrets::mask_in_file(&word);
+        let is_secret = previous.starts_with("--")
+            && !previous.contains('=')
+            && secrets::is_secret(&format!("{previous} value"));
+        previous.clone_from(&word);
+        let word = if is_secret { secrets::MASK.into() } else { secrets::mask_in_file(&word) };
         // zsh expands a word that begins with `=`, and PowerShell splits one at its commas.
         let is_plain =
             |c: char| c.is_alphanumeric() || "-_./:=".contains(c) || c == ',' && !cfg!(windows);
@@ -93,10 +98,10 @@ fn again(words: Vec<String>, scenario: Option<&str>) -> String {
 fn the_command_that_repeats_a_finding_keeps_all_but_the_choice_and_the_files() {
     let call = "test|--jobs|4|--only=outage|--results|\
         psql postgres://me:hunter2@db -c 'table t'|\
-        --report|r.json|--|./app|--only|x";
+        --report|r.json|--|./app|--only|x|--db-password|Zq7|y";
     let words = call.split('|').map(str::to_owned).collect();
     let expected = "highwater test --results \"psql postgres://me:***@db -c 'table t'\" \
-        --only evicted -- ./app --only x";
+        --only evicted -- ./app --only x --db-password '***' y";
     assert_eq!(again(words, Some("evicted")), expected);
 }
 

@@ -11,6 +11,8 @@ fn a_check_that_found_nothing_to_check_does_not_pass() {
     folder.put("guide/a.md", "No script.\n");
     folder.put("server.properties", "node.id=1\nprocess.roles=broker,controller\n");
     folder.put("idle.hw", format!("{CLUSTER}run 30s\n"));
+    let down = "producer web rate=5/s\nat 0s crash all brokers\nrun 30s\n";
+    folder.put("down.hw", format!("{CLUSTER}{down}"));
     folder.put("short.hw", format!("{CLUSTER}producer web acks=1 rate=5/s\nrun 2s\n"));
     for (call, said) in [
         ("run empty.hw", "nothing to check"),
@@ -20,7 +22,10 @@ fn a_check_that_found_nothing_to_check_does_not_pass() {
         ("check server.properties", "isn't a script"),
         ("docs guide", "no script"),
         ("docs --check guide", "no script"),
-        ("search idle.hw --schedules 5", "no records"),
+        ("search idle.hw --schedules 5", "no acknowledged records"),
+        ("search down.hw --schedules 5", "no acknowledged records"),
+        ("advise down.hw --faults crash=1 --schedules 5", "no acknowledged records"),
+        ("search short.hw --schedules 5 --faults rack=1,burst=0", "no racks"),
         ("search short.hw --schedules 5 --faults crash=1,burst=0", "too short"),
         ("search short.hw --schedules 0", "--schedules"),
     ] {
@@ -41,7 +46,20 @@ fn an_expectation_that_was_never_put_to_the_test_does_not_pass() {
     };
     assert!(run("", 2).contains("line 5 is about records"));
     assert!(run("producer web rate=5/s from 9s", 2).contains("line 5 is about records"));
-    assert!(run("producer web rate=5/s\nat 9s crash broker 1", 2).contains("line 4 comes after"));
+    assert!(run("producer web rate=5/s\nat 9s crash broker 1", 2).contains("line 4 comes"));
+    assert!(run("producer web rate=5/s\nat 5s crash broker 1", 2).contains("line 4 comes"));
+    let down = "producer web rate=5/s\nat 0s crash all brokers";
+    assert!(run(down, 2).contains("none were acknowledged"));
+    run(&format!("{down}\nexpect records acknowledged = 0"), 0);
+    for (expectation, said) in [
+        ("lost values of idle = none", "none were sent"),
+        ("errors of idle exclude NOT_ENOUGH_REPLICAS", "none were sent"),
+        ("records skipped = 0", "no group processed"),
+        ("records hanging = 0", "no transactions"),
+    ] {
+        let lines = format!("producer web rate=5/s\nproducer idle\nexpect {expectation}");
+        assert!(run(&lines, 2).contains(said), "{expectation}");
+    }
     let open = "producer web acks=1 rate=5/s\nat 1s pause brokers 2..3\nat 4s crash broker 1";
     assert!(run(open, 2).contains("still at risk"));
     run(&format!("{open}\nexpect records at risk > 0"), 0);

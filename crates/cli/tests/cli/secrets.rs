@@ -51,7 +51,8 @@ fn an_excerpt_marks_the_word_after_a_mask() {
 
 #[test]
 fn a_script_with_a_password_runs_and_its_links_lack_it() {
-    let text = VALID.replace(" acks.x=1", "");
+    let escaped = "# a.PlainLoginModule required password=\\u0022Zq7\\u0022;\n";
+    let text = VALID.replace(" acks.x=1", "") + escaped;
     let folder = Folder::with("a.hw", &text);
     folder.put("b.hw", text.replace("Zq7", "Zq7b"));
     for codec in ["d1", "p"] {
@@ -69,6 +70,7 @@ fn a_script_with_a_password_runs_and_its_links_lack_it() {
         ("diff a.hw b.hw", 0),
         ("search a.hw --schedules 2", 1),
         ("render a.hw --view slide -o -", 0),
+        ("render a.hw --view card --title password=Zq7 -o -", 0),
     ] {
         let made = folder.call(&Vec::from_iter(call.split(' ')), status);
         assert!(!(made.stdout + &made.stderr).contains("Zq7"), "{call}");

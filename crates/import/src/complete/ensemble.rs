@@ -15,6 +15,7 @@ pub fn check(reader: &mut Reader) {
     let is_wrong = |own: &&Ensemble| {
         own.is_standalone()
             || own.has_no_spare()
+            || own.has_weights
             || !own.is_distinct()
             || !all.iter().all(|other| other.agrees_with(own))
     };

@@ -8,7 +8,9 @@ use std::collections::BTreeMap;
 /// The servers that one of them knows, by their ids. A standalone server knows none.
 #[derive(Clone)]
 pub struct Ensemble {
-    members: BTreeMap<String, Member>,
+    members: BTreeMap<u32, Member>,
+    /// Whether groups or weights decide which servers form a majority.
+    pub has_weights: bool,
     pub place: Place,
 }
 
@@ -16,25 +18,30 @@ pub struct Ensemble {
 struct Member {
     /// In lower case.
     host: String,
-    port: String,
+    /// For followers, and for elections.
+    ports: [String; 2],
     votes: bool,
 }
 
 impl Ensemble {
     /// From `server.1=a:2888:3888;2181 server.2=...`, or from `a:2888:3888;b:2888:3888`.
     pub fn of_list(list: &str, place: Place) -> Ensemble {
-        let member = |(number, text): (usize, &str)| {
+        let member = |(number, text): (u32, &str)| {
             let (key, address) = text.split_once('=').unwrap_or(("", text));
-            let id = key.strip_prefix("server.").map_or(number.to_string(), str::to_owned);
+            // Bitnami's image takes the id after `::`.
+            let given = key.strip_prefix("server.").or(address.rsplit_once("::").map(|it| it.1));
+            let id = given.and_then(|it| it.parse().ok()).unwrap_or(number);
             let end = address.find(']').unwrap_or(0);
             let (host, ports) = address.split_at(end + address[end..].find(':')?);
-            let (host, port) = (host.trim_matches(['[', ']']), ports.split(':').nth(1)?);
+            let host = host.trim_matches(['[', ']']).to_ascii_lowercase();
             let votes = !ports.contains(":observer");
-            Some((id, Member { host: host.to_ascii_lowercase(), port: port.to_owned(), votes }))
+            let mut ports = ports.split(':').skip(1).map(str::to_owned);
+            Some((id, Member { host, ports: [ports.next()?, ports.next()?], votes }))
         };
         let items = list.split([' ', ',', ';', '\n']).map(|it| it.trim_matches(['"', '\'']));
         let items = items.filter(|it| it.matches(':').count() >= 2 && !it.starts_with('['));
-        Ensemble { members: (1..).zip(items).filter_map(member).collect(), place }
+        let members = (1..).zip(items).filter_map(member).collect();
+        Ensemble { members, has_weights: false, place }
     }
 
     /// From a file such as `zoo.cfg`, or the output of `zkCli.sh config`. `None` for other files.
@@ -45,7 +52,8 @@ impl Ensemble {
         };
         let members =
             pairs().filter(is_member).map(|it| format!("{}={} ", it.0.trim(), it.1.trim()));
-        let ensemble = Ensemble::of_list(&members.collect::<String>(), place);
+        let mut ensemble = Ensemble::of_list(&members.collect::<String>(), place);
+        ensemble.has_weights = pairs().any(|(key, _)| key.trim().starts_with("group."));
         let has = |name| pairs().any(|(key, _)| key.trim() == name);
         // The list can be in a file of its own.
         let is_standalone = has("dataDir") && has("clientPort") && !has("dynamicConfigFile");
@@ -60,6 +68,10 @@ impl Ensemble {
         self.members.values().map(|member| &*member.host)
     }
 
+    pub fn host_of(&self, id: u32) -> Option<&str> {
+        Some(&self.members.get(&id)?.host)
+    }
+
     /// Whether it has servers, and none of its voters may fail. An observer doesn't vote.
     pub fn has_no_spare(&self) -> bool {
         (1..ENOUGH).contains(&self.members.values().filter(|it| it.votes).count())
@@ -67,7 +79,7 @@ impl Ensemble {
 
     /// Whether each server has an address of its own.
     pub fn is_distinct(&self) -> bool {
-        let all = Vec::from_iter(self.members.values().map(|it| (&it.host, &it.port)));
+        let all = Vec::from_iter(self.members.values().map(|it| (&it.host, &it.ports[0])));
         (1..all.len()).all(|at| !all[..at].contains(&all[at]))
     }
 
@@ -76,7 +88,7 @@ impl Ensemble {
         let is_same = |(one, other): (&Member, &Member)| {
             let is_local = [one, other].iter().any(|it| LOCAL.contains(&&*it.host));
             (one.host == other.host || is_local)
-                && (&one.port, one.votes) == (&other.port, other.votes)
+                && (&one.ports, one.votes) == (&other.ports, other.votes)
         };
         self.members.keys().eq(other.members.keys())
             && self.members.values().zip(other.members.values()).all(is_same)

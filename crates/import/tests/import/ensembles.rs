@@ -59,6 +59,8 @@ fn containers_need_the_same_list() {
         (servers("${LIST}"), OPEN),
         (changed("z2", "k2"), OPEN),
         (changed("2888", "2889"), OPEN),
+        (changed("3888", "3889"), OPEN),
+        (sound.replace('#', "4"), OPEN),
         (changed("server.1", "server.4"), OPEN),
         (sound.replace('#', "1"), OPEN),
         (servers("server.3=z3:2888:3888"), "NoMajority"),
@@ -70,6 +72,9 @@ fn containers_need_the_same_list() {
         ("ZOO_SERVERS: 'z1:2888:3888::1,z2:2888:3888::2,z3:2888:3888::3'".to_owned(), PASS),
         (String::new(), OPEN),
         (changed("=z", "=other"), OPEN),
+        (servers("z2:2888:3888 z3:2888:3888 z1:2888:3888"), OPEN),
+        (servers("z1:2888:3888 z1:2889:3889 z1:2890:3890"), OPEN),
+        (servers("z2:2888:3888::2,z3:2888:3888::3,z1:2888:3888::1"), PASS),
         (servers("localhost:1:2 localhost:3:4 localhost:5:6"), OPEN),
         (servers("z1:2888:3888 z1:2888:3888 z1:2888:3888"), OPEN),
     ] {
@@ -88,6 +93,7 @@ fn the_list_that_containers_lack_gives_an_answer() {
         (("config.txt", &format!("Connecting to localhost:2181\n{printed}\nversion=0\n")), PASS),
         (("conf/zoo.cfg", &file(&format!("{LIST}:observer"))), "NoMajority"),
         (("conf/zoo.cfg", STANDALONE), OPEN),
+        (("conf/zoo.cfg", &file(&format!("{LIST} group.1=1:2:3 weight.2=0"))), OPEN),
         (("conf/zoo.cfg", &file(&LIST.replace("=z", "=other"))), OPEN),
         (("cluster.txt", LISTING), OPEN),
     ] {

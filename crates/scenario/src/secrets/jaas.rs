@@ -1,7 +1,7 @@
 //! Passwords in JAAS entries. An entry can be spread over lines in any way, stand in comments, and
 //! be quoted by JSON, YAML, XML or Java.
 
-use super::{Scope, comment_at, content, is_statement, settings};
+use super::{Scope, comment_at, content, is_statement, settings, statements};
 use crate::parse::is_fence;
 use std::ops::Range;
 
@@ -32,29 +32,19 @@ fn entries(text: &str, scope: Scope) -> Vec<Range<usize>> {
     for line in crate::text::lines(text) {
         let is_code = scope == Scope::Script && is_statement(line.text);
         let (note, comment) = match is_code {
-            true => (note(line.text), comment_at(line.text)),
+            true => (statements::note(line.text), comment_at(line.text)),
             false => (None, 0),
         };
         let Range { start, end } = content(&line.text[comment..]);
         let said = line.text[comment + start..comment + end].trim_start_matches(['/', ' ']);
         is_open = is_open && !is_code && !is_fence(line.text) || begins_entry(line.text, said);
-        if is_open && !settings::compares(said) {
+        if (is_open || quotes_entry(line.text)) && !settings::compares(said) {
             let end = comment + end;
             let own = end - said.len()..end - usize::from(said.ends_with('\\'));
             parts.extend(super::shifted(note.into_iter().chain([own]), line.start));
         }
     }
     parts
-}
-
-/// The words of a statement that is a note.
-fn note(line: &str) -> Option<Range<usize>> {
-    let (before, rest) = line[..comment_at(line)].split_once('"')?;
-    let start = before.len() + 1;
-    before
-        .trim_end()
-        .ends_with(" note")
-        .then(|| start..start + rest.find('"').unwrap_or(rest.len()))
 }
 
 /// Whether a line names a module or the setting, or is made of an entry's options.
@@ -64,6 +54,13 @@ fn begins_entry(line: &str, said: &str) -> bool {
     names.iter().any(|name| line.contains(name))
         || said.contains("user_") && said.ends_with(';')
         || is_option && said.contains('=') && said.ends_with(['"', '\'', '\\'])
+}
+
+/// Whether a line quotes a part of an entry, as a sentence may. `user_id` is a usual key of records.
+fn quotes_entry(line: &str) -> bool {
+    let mut quoted = line.match_indices("=\"").map(|(at, _)| name_before(&line[..at]));
+    line.to_ascii_lowercase().contains("jaas")
+        || quoted.any(|name| name.starts_with("user_") && name != "user_id")
 }
 
 /// The text with spaces in place of all but these parts. A line ends unless it has a `\` for that.
@@ -81,8 +78,17 @@ fn flattened(text: &str, parts: &[Range<usize>]) -> String {
 }
 
 fn name_before(text: &str) -> &str {
-    let text = text.trim_end().trim_end_matches(['"', '\'', '\\']);
-    let word = text.rsplit(|c: char| c.is_whitespace() || "\"'`=＝;{/*".contains(c)).next();
+    let text = text.trim_end();
+    let before_comment = text.strip_suffix("*/").and_then(|it| it.rsplit_once("/*"));
+    let text = before_comment.map_or(text, |(it, _)| it.trim_end());
+    // A name in quotes can have spaces.
+    let quoted = text.strip_suffix('"').and_then(|it| it.rsplit_once('"'));
+    if let Some((_, name)) = quoted.filter(|(_, name)| name.starts_with("user_")) {
+        return name;
+    }
+    let text = text.trim_end_matches(['"', '\'', '\\']);
+    let word =
+        text.rsplit(|c: char| c.is_whitespace() || "\"'`=＝;{(/*，；：（".contains(c)).next();
     // In a string, `\n` or `\t` can stand before it.
     let word = word.unwrap_or_default();
     word.rsplit_once('\\').map_or(word, |(_, name)| name.trim_start_matches(['n', 't']))
@@ -91,12 +97,15 @@ fn name_before(text: &str) -> &str {
 /// The value of `user_admin` is that user's password.
 fn is_secret(name: &str) -> bool {
     name.starts_with("user_")
+        || name.contains(".user_")
         || settings::is_secret_name(name, Scope::File) && !name.to_lowercase().contains("jaas")
 }
 
 /// The value that follows a sign, without its quotes.
 fn value_from(flat: &str, from: usize) -> Range<usize> {
     let rest = flat[from..].trim_start();
+    let after_comment = rest.strip_prefix("/*").and_then(|it| it.split_once("*/"));
+    let rest = after_comment.map_or(rest, |(_, it)| it.trim_start());
     let is_empty = |it: &str| it.is_empty() || it.starts_with([' ', '\n', ';']);
     let opens = |quote: &&str| {
         let is_pair = ["\"\"", "''"].contains(quote);

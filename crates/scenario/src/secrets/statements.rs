@@ -1,6 +1,6 @@
 //! Secrets in a script's statements. Only values that no run reads are hidden.
 
-use super::{Scope, in_text, settings, shapes, shifted};
+use super::{Scope, comment_at, in_text, settings, shapes, shifted};
 use crate::keys;
 use crate::lex::{Token, TokenKind, lex};
 use std::ops::Range;
@@ -22,10 +22,6 @@ pub fn find(line: &str) -> Vec<Range<usize>> {
             (TokenKind::Comment, _) => {
                 found.extend(shifted(in_text(text, Scope::Script), range.start));
             }
-            (TokenKind::Text, _) if index == 3 && &line[tokens[2].span.range()] == "note" => {
-                let words = &text[1..text.len() - 1];
-                found.extend(shifted(in_text(words, Scope::Script), range.start + 1));
-            }
             _ if settings::compares(line) => {}
             (TokenKind::Word, [equals, rest @ ..]) if equals.kind == TokenKind::Equals => {
                 let Some(value) = value(line, text, rest) else { continue };
@@ -44,7 +40,18 @@ pub fn find(line: &str) -> Vec<Range<usize>> {
             _ => {}
         }
     }
+    if let Some(words) = note(line) {
+        found.extend(shifted(in_text(&line[words.clone()], Scope::Script), words.start));
+    }
     found
+}
+
+/// The words of a statement that is a note, also if they have quotes of their own or lack the last.
+pub fn note(line: &str) -> Option<Range<usize>> {
+    let (before, rest) = line[..comment_at(line)].split_once('"')?;
+    let start = before.len() + 1;
+    let end = start + rest.rfind('"').unwrap_or(rest.len());
+    before.trim_end().ends_with(" note").then_some(start..end)
 }
 
 /// An option of a JAAS entry that was pasted without quotes around it.

@@ -254,7 +254,8 @@ impl State {
 
     /// The reader changes the script to `text`. What was an example, a link's script or nothing
     /// becomes their own. Where one step takes nearly all of a script away, it stays as it was, and
-    /// another one begins. A file goes on, and so does a script that a control changes.
+    /// another one begins. A file goes on, and its old text becomes a script of its own. A script
+    /// that a control changes goes on too.
     pub(super) fn follow(&mut self, text: &str) {
         if self.keeping.origin == Origin::Lesson {
             return;
@@ -267,6 +268,10 @@ impl State {
             let id = (!is_blank(text)).then(|| self.begin());
             let copy = id.filter(|_| is_edit && !is_blank(&self.text));
             self.turn(text, id.map_or(Origin::New, Origin::Own), self.preset, copy);
+        } else if !is_edit {
+            let id = self.next_id();
+            let text = self.keeping.wholes.masked(id, &self.text);
+            self.change_library(Change::Keep(OwnScript { text, ..self.own_script(id) }));
         }
         self.keeping.changed = true;
     }

@@ -95,9 +95,17 @@ fn stray(servers: &[&Service], services: &[Service], reader: &Reader) -> Option<
             || writes_list(server);
         !has_list
             || id.is_some_and(|id| !ids.insert(id) || copies(&[server]) > Some(1))
+            || id.is_some_and(|id| own.iter().any(|list| is_misplaced(server, id, list, services)))
             || own.iter().any(|list| is_cut_off(server, list, services))
     };
     servers.iter().find(|it| is_stray(it)).map(|it| it.place)
+}
+
+/// Whether a server's list lacks its id, or gives that id to another container.
+fn is_misplaced(server: &Service, id: u32, list: &Ensemble, services: &[Service]) -> bool {
+    list.host_of(id).is_none_or(|host| {
+        !server.answers_to(host) && services.iter().any(|other| other.answers_to(host))
+    })
 }
 
 /// The script in Kubernetes' image of ZooKeeper lists the first `--servers` pods of its set.

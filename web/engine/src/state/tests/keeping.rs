@@ -196,3 +196,13 @@ fn a_file_has_the_title_of_its_script() {
     browser.all(&["visit"]);
     assert_eq!(browser.page().text, format!("# Orders\n{A}"));
 }
+
+#[test]
+fn a_script_that_is_pasted_over_a_file_leaves_its_old_text_in_the_list() {
+    let mut browser = Browser::default();
+    browser.run("file o.hw", A.to_owned());
+    browser.all(&["open", "Editor true"]);
+    browser.send(Msg::Text("run 1s\n".into()));
+    assert_eq!(browser.page().state.own_id().map(|id| id.is_file()), Some(true));
+    assert!(browser.stored().contains(&A.to_owned()), "{:?}", browser.stored());
+}
