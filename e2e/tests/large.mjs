@@ -42,6 +42,13 @@ for (const query of ["", "?embed"]) {
   });
 }
 
+test("the plain field lays out no long script", async ({ page, context, url }) => {
+  await context.route("**/editor.js*", () => {});
+  await page.goto(url + linkWith(100_000, () => ""));
+  await page.waitForFunction(() => document.querySelector(".editor textarea")?.value.length > 100_000);
+  assert.ok(await page.locator(by("plain-editor")).isHidden());
+});
+
 test("of hundreds of expectations, those that fail are listed first", async ({ page, url }) => {
   await open(page, url + linkWith(500, (number) => `expect isr size of orders/0 = ${number < 500 ? 3 : 1} at ${number}ms`));
   await tab(page, "details");

@@ -150,6 +150,8 @@ struct Lowering<'a> {
     /// What the spans refer to.
     text: &'a str,
     statements: Vec<(u32, &'a Statement)>,
+    /// The lines that grow a topic: its name, and its new number of partitions.
+    growths: Vec<(&'a str, u64)>,
     /// Lines that are not for every release, by number.
     eras: Vec<(u32, Era)>,
     /// Names that lines with errors would have defined. Their absence is not another error.
@@ -192,6 +194,7 @@ impl<'a> Lowering<'a> {
         Lowering {
             text,
             statements: script.statements().map(|(line, own)| (line.number, own)).collect(),
+            growths: Vec::new(),
             eras: script.lines.iter().filter_map(|l| Some((l.number, l.era?))).collect(),
             hidden: script.lines.iter().filter_map(hidden_name).collect(),
             sink,
@@ -243,6 +246,7 @@ impl<'a> Lowering<'a> {
             let era = eras.binary_search_by_key(line, |(number, _)| *number);
             era.is_ok_and(|at| eras[at].1.covers(version)) || era.is_err()
         });
+        self.note_growths();
     }
 
     fn check_singles(&mut self) {

@@ -156,8 +156,11 @@ pub fn shortened(title: &str) -> String {
 
 /// The example that a text is a changed form of, so that it is called as where it was changed.
 pub fn example_changed(text: &str) -> Option<&'static Preset> {
-    let is_it = |preset: &&Preset| is_origin_of(preset, text) && has_heading_of(text, preset);
-    earlier_example(text).or_else(|| presets().iter().find(is_it))
+    earlier_example(text).or_else(|| {
+        let own = without_comments(text).0;
+        let there = statements(&own);
+        presets().iter().find(|it| has_half_of(&there, it) && has_heading_of(text, it))
+    })
 }
 
 /// Internal: the example that had this script in an earlier release.
@@ -187,13 +190,18 @@ pub fn has_heading_of(text: &str, preset: &Preset) -> bool {
 
 /// Whether `text` may be a changed form of an example: half of its lines are still there.
 pub fn is_origin_of(preset: &Preset, text: &str) -> bool {
-    if preset.earlier == Some(fingerprint(text)) {
-        return true;
-    }
-    let (text, own) = (without_comments(text).0, without_comments(preset.script()).0);
-    let there: Vec<&str> = text.lines().collect();
-    let lines = || own.lines().filter(|line| !line.is_empty());
-    lines().filter(|line| there.contains(line)).count() * 2 >= lines().count()
+    preset.earlier == Some(fingerprint(text))
+        || has_half_of(&statements(&without_comments(text).0), preset)
+}
+
+fn has_half_of(there: &[&str], preset: &Preset) -> bool {
+    let own = without_comments(preset.script()).0;
+    let lines = statements(&own);
+    lines.iter().filter(|line| there.contains(line)).count() * 2 >= lines.len()
+}
+
+fn statements(formatted: &str) -> Vec<&str> {
+    formatted.lines().filter(|line| !line.is_empty()).collect()
 }
 
 /// The example that says just what `text` says, spaces aside; and the release, if the example

@@ -19,6 +19,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
+/// A browser lays out every line of a field, so a script of more bytes waits for the full editor.
+const PLAIN_FIELD_MAX: usize = 50_000;
+
 /// The page's way to the script in the editor: the full one, or the plain field.
 #[derive(Default)]
 pub struct Port {
@@ -59,6 +62,7 @@ impl Port {
     fn know(&self, text: &str) {
         self.text.replace(text.to_owned());
         if let Some(field) = plain_field().filter(|field| field.value() != text) {
+            field.set_hidden(text.len() > PLAIN_FIELD_MAX);
             field.set_value(text);
         }
     }

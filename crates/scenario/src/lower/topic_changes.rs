@@ -40,14 +40,17 @@ impl Lowering<'_> {
         Some(TOPIC_IDS + index as u16)
     }
 
+    pub(super) fn note_growths(&mut self) {
+        for (_, statement) in &self.statements {
+            if let Statement::At { action: Written::GrowTopic { topic, count }, .. } = statement {
+                self.growths.push((&topic.value, count.value));
+            }
+        }
+    }
+
     /// The most partitions that any line grows a topic to; 0 if none does.
     pub(super) fn grown_to(&self, name: &str) -> u16 {
-        let counts = self.statements.iter().filter_map(|(_, statement)| match statement {
-            Statement::At { action: Written::GrowTopic { topic, count }, .. } => {
-                (topic.value == name).then_some(count.value)
-            }
-            _ => None,
-        });
+        let counts = self.growths.iter().filter(|(topic, _)| *topic == name).map(|(_, to)| *to);
         counts.max().unwrap_or(0).min(PARTITIONS_MAX as u64) as u16
     }
 

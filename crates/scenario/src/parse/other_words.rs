@@ -66,7 +66,7 @@ const SYNONYMS: &[(&str, &str)] = &[
 ];
 
 fn has(words: &str, word: &str) -> bool {
-    words.split(' ').any(|own| own == word)
+    words.as_bytes().split(|byte| *byte == b' ').any(|own| own == word.as_bytes())
 }
 
 /// Fails if the next words ask for something that there is a hint for.

@@ -264,6 +264,7 @@ fn a_program_that_writes_nothing_is_told_what_it_did() {
     let administer = |_: &Cluster, mut client: Client| client.create_topic();
     check(&["brokers 1\n"], administer, "Can't tell. The program connected");
     check(&["brokers 1\nexpect records acknowledged = 0"], administer, "Passed.");
+    check(&["brokers 1\nexpect records lost = 0"], administer, "Can't tell. The program connected");
     let crash = "brokers 1..3\nat 1ms crash broker 3\n";
     check(&[crash], administer, "Can't tell. The program connected");
     check(&[crash, "expect unclean elections = 0"], administer, "Passed.");
