@@ -99,6 +99,7 @@ for (const order of ["before", "after"]) {
       await page.locator(by("file-note")).getByText("orders-2.hw").waitFor();
       assert.equal(readFileSync(join(folder, "orders-2.hw"), "utf8"), mine);
       assert.equal(readFileSync(file, "utf8"), theirs);
+      await page.waitForFunction((mine) => document.querySelector(".editor textarea").value === mine, mine);
       assert.equal(await script(page), mine);
     }));
 }

@@ -14,7 +14,11 @@
     tell() {},
     keep(text) {
       file.text = text;
-      if (text !== offered) offered = undefined;
+      if (offered !== undefined && text !== offered) {
+        offered = undefined;
+        // The two texts have crossed, so the page may show the other program's by now.
+        queueMicrotask(() => file.tell("changed"));
+      }
       inTurn(save);
     },
   };
