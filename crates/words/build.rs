@@ -12,8 +12,10 @@ use std::path::Path;
 use std::{env, fs, process};
 
 /// The tables that the page needs only when somebody brings files, or never.
-const NOT_AT_START: [&str; 9] =
-    ["cluster", "docs", "drill", "import", "incident", "open", "service", "signpost", "site"];
+const NOT_AT_START: [&str; 10] = [
+    "cluster", "docs", "drill", "import", "incident", "open", "service", "signpost", "site",
+    "summary",
+];
 
 fn main() {
     println!("cargo::rerun-if-changed=build");
