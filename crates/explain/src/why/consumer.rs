@@ -144,12 +144,24 @@ impl Why<'_> {
         let starts = self.run.history().log_start(id)?;
         let last = starts.count_until(time).checked_sub(1)?;
         let (moved, start) = (0..=last).map(|it| starts.get(it)).find(|(_, start)| *start > at)?;
-        let limit = |key| self.topic_setting(id, key, moved);
+        Some(self.expired(id, start, moved))
+    }
+
+    /// The same for a start that a leader's log got while it was a follower.
+    pub(super) fn expired_to(&self, id: PartitionId, to: Offset, time: Time) -> Option<Reason> {
+        let (_, fact) = self.facts().iter().find(|(_, fact)| {
+            matches!(fact.event, TraceEvent::Node(Event::LogStartMoved { partition, start, .. })
+                if (partition, start) == (id, to) && fact.time <= time)
+        })?;
+        Some(self.expired(id, to, fact.time))
+    }
+
+    fn expired(&self, id: PartitionId, start: Offset, time: Time) -> Reason {
+        let limit = |key| self.topic_setting(id, key, time);
         let by_size = limit(ConfigKey::RetentionBytes).filter(|it| it.source != Source::Default);
         let by_age = limit(ConfigKey::RetentionMs);
         let by_age = by_age.filter(|it| it.source != Source::Default || by_size.is_none());
-        let reason = Reason::new(Because::Expired { start }).when(moved);
-        Some(reason.by(by_age).by(by_size))
+        Reason::new(Because::Expired { start }).when(time).by(by_age).by(by_size)
     }
 
     /// Why a new leader's log was shorter: what allowed its election, what happened to the leader

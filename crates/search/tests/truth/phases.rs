@@ -410,10 +410,11 @@ fn timers_move_ends(case: &Case, claims: &mut Claims) {
 }
 
 /// KNOWN TO BE WRONG: a phase of these scripts names a timer, and ends at the same instant when
-/// that timer is longer. They are from the manual's 2,000 scripts.
+/// that timer is longer. All but the first are from the manual's 2,000 scripts.
 const UNMOVED: &[Exception] = &[
     // With `acks=0`, the outage ends when the starting broker accepts a connection. That doesn't
     // need the registration, for which the chain waits.
+    (282, "zookeeper.session.timeout.ms"),
     (820114, "zookeeper.session.timeout.ms"),
     // The consumer finds the new leader just after its fetch times out, but also without that.
     (821048, "request.timeout.ms"),

@@ -65,11 +65,13 @@ impl<'a> Scope<'a> {
             Start::Committed => vec![self.resumed(start)],
             Start::NoCommit => {
                 let mut reasons = self.without_commit(member, Some(to), start.time);
-                let is_oldest = why.log_start(self.own.partition, start.time) == Some(to);
-                let expired =
-                    is_oldest.then(|| why.expired_below(self.own.partition, 0, start.time));
+                let id = self.own.partition;
+                let expired = match why.log_start(id, start.time) == Some(to) {
+                    true => why.expired_below(id, 0, start.time),
+                    false => why.expired_to(id, to, start.time),
+                };
                 let earlier = self.owners(start.time).nth(1).filter(|_| reasons.len() == 1);
-                reasons.extend(expired.flatten());
+                reasons.extend(expired);
                 reasons.extend(earlier.and_then(|(_, member)| self.commits_late(member)));
                 reasons.extend(self.before(start));
                 reasons

@@ -242,7 +242,13 @@ impl Witness<'_> {
                     && said!(self, at, replica, Event::FetchFailed { .. })
             }
             Expired { start } => {
-                run.history().log_start(self.subject.partition?)?.at(at) == Some(start)
+                let id = self.subject.partition?;
+                // The history has only what leaders deleted.
+                run.history().log_start(id).and_then(|it| it.at(at)) == Some(start)
+                    || crate::phases::reported(run, (at, at), |_, event| {
+                        matches!(event, Event::LogStartMoved { partition, start: own, .. }
+                            if (partition, own) == (id, start))
+                    })
             }
             BehindLogStart { replica, own_end, start, .. } => {
                 own_end < start && had(replica, start)?
