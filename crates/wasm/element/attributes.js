@@ -1,8 +1,7 @@
-// Reads a figure's attributes, and finds those that it can't read. `highwater docs` makes the same checks.
+// Reads a figure's attributes, and finds those that it can't read.
 
 export const PARTS = ["verdict", "stage", "controls"];
 export const PANELS = ["actions", "overview", "controllers", "leaders", "leader_count", "replicas", "isr", "offsets", "groups", "producers"];
-const SHOWABLE = [...PARTS, "cluster", "timeline", ...PANELS];
 
 /** @type {Record<string, number>} As in scripts. */
 const MICROS = { us: 1, ms: 1e3, s: 1e6, sec: 1e6, m: 6e7, min: 6e7, h: 3.6e9, d: 8.64e10 };
@@ -39,23 +38,12 @@ export function earlierBlock(figure) {
 }
 
 /**
- * The attributes that have no effect as they are written, each with values that would have one.
- * The engine checks those that depend on the script.
+ * A line about each attribute that has no effect as it is written.
  * @param {Element} figure
+ * @param {(name: string, value: string) => string | undefined} lineAbout The engine's.
  */
-export function unreadable(figure) {
-  /** @type {[string, (value: string) => unknown, string][]} */
-  const checks = [
-    ["at", () => instantIn(figure, "at") !== undefined, "6.5s"],
-    ["from", () => instantIn(figure, "from") !== undefined, "6.5s"],
-    ["speed", (value) => Number(value) > 0, "0.5, 2"],
-    ["theme", (value) => ["light", "dark"].includes(value), "light, dark"],
-    ["loading", (value) => ["click", "lazy", "eager"].includes(value), "click"],
-    ["show", (value) => split(value).every((part) => SHOWABLE.includes(part)), SHOWABLE.join(", ")],
-    ["before", () => earlierBlock(figure), '#old (<pre id="old">)'],
-  ];
-  return checks.flatMap(([name, isRead, examples]) => {
-    const value = figure.getAttribute(name);
-    return value === null || isRead(value) ? [] : [{ written: `${name}="${value}"`, examples }];
-  });
+export function unreadable(figure, lineAbout) {
+  /** @type {Record<string, unknown>} */
+  const found = { at: instantIn(figure, "at"), from: instantIn(figure, "from"), before: earlierBlock(figure) ?? undefined };
+  return [...figure.attributes].flatMap(({ name, value }) => (found[name] === undefined && lineAbout(name, value)) || []);
 }

@@ -234,7 +234,7 @@ class HighWater extends HTMLElement {
       fill(this.#part("#stage"), bare(cluster));
     };
     this.#sandbox = new Sandbox({ figure: this, engine: this.#engine, script, time: instantIn(this, "at") ?? 0, paint, isVisible, prefersStill, playground, looksInLink: () => looksInLink(this.#language, themeOf(this)) });
-    this.#notice.clear();
+    this.#clearNotice();
     this.#dismiss();
     this.#part("slot").className = "live";
     this.#tell("ready");
@@ -343,6 +343,10 @@ class HighWater extends HTMLElement {
     return this.#control?.script ?? script;
   }
 
+  #clearNotice() {
+    this.#notice.clear((name, value) => this.#engine.figureIgnored(name, value, this.#language));
+  }
+
   get #waits() {
     return this.getAttribute("loading") === "click";
   }
@@ -352,7 +356,7 @@ class HighWater extends HTMLElement {
     const isExpected = !this.#waits && !this.#css && label < 2;
     if (isExpected && this.#hasControl && !this.#control) this.#addControl();
     this.#part("slot").classList.toggle("expects", isExpected && !this.matches("[show],[parts],[side-by-side]"));
-    if (this.#css) this.#notice.clear();
+    if (this.#css) this.#clearNotice();
     else this.#notice.expect(label === 1);
     if (!this.#waits || this.#run || this.#sandbox) return this.#dismiss();
     this.#button ??= Object.assign(make("button", ""), { id: "start", onclick: () => this.#watch() });
@@ -470,7 +474,7 @@ class HighWater extends HTMLElement {
       this.#part("#hw").hidden = false;
       this.#part("a").hidden = true;
       this.#part("slot").classList.remove("expects");
-      this.#notice.clear();
+      this.#clearNotice();
       this.#dismiss();
     } else {
       this.#offer(2);
@@ -492,7 +496,7 @@ class HighWater extends HTMLElement {
     this.#isStale = !this.#part("#ruler").clientWidth;
     if (this.#isStale) return this.#dismiss();
     const [box, stage, chart, height] = [...["#hw", "#stage", "#chart"].map((part) => this.#part(part)), heightOf(this)];
-    this.#notice.clear();
+    this.#clearNotice();
     const isSmall = this.#choose() !== undefined && !this.#panes && this.#hasTimeline;
     box.hidden = false;
     box.classList.toggle("small", isSmall);

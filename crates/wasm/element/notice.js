@@ -4,7 +4,7 @@ import { troubleOf, warnOnce } from "./engine.js";
 import { hasPicture, make } from "./markup.js";
 import { languageOf } from "./surroundings.js";
 
-/** @type {Record<string, Record<import("./engine.js").Trouble | "loading" | "other" | "unprinted" | "ignored", string>>} */
+/** @type {Record<string, Record<import("./engine.js").Trouble | "loading" | "other" | "unprinted", string>>} */
 const LINES = {
   en: {
     loading: "Loading the figure…",
@@ -13,7 +13,6 @@ const LINES = {
     browser: "This figure can't run: your browser has no WebAssembly.",
     other: "This figure can't run. The browser's console has the cause.",
     unprinted: "This figure hadn't run when the page was printed.",
-    ignored: "This figure ignores {}. Values that it can read: ",
   },
   hans: {
     loading: "正在加载插图…",
@@ -22,7 +21,6 @@ const LINES = {
     browser: "插图无法运行：浏览器不支持 WebAssembly。",
     other: "插图无法运行，原因见浏览器的控制台。",
     unprinted: "打印时这张插图还没有运行。",
-    ignored: "插图忽略了 {}。可用的值例如：",
   },
   hant: {
     loading: "正在載入插圖…",
@@ -31,7 +29,6 @@ const LINES = {
     browser: "插圖無法執行：瀏覽器不支援 WebAssembly。",
     other: "插圖無法執行，原因請見瀏覽器的主控台。",
     unprinted: "列印時這張插圖還沒有執行。",
-    ignored: "插圖忽略了 {}。可用的值例如：",
   },
 };
 
@@ -85,15 +82,17 @@ export class Notice {
     this.#say(this.#lines[trouble ?? "other"], "status");
   }
 
-  /** For a figure that has run. Only what is wrong with its attributes is left to say. */
-  clear() {
+  /**
+   * For a figure that has run. Only what is wrong with its attributes is left to say.
+   * @param {Parameters<typeof unreadable>[1]} lineAbout
+   */
+  clear(lineAbout) {
     this.#say("", null);
     this.#unprinted.hidden = true;
     const root = this.#figure.getRootNode();
     // The figure around a pane has the same attributes.
     const isPane = root instanceof ShadowRoot && root.host.matches("high-water");
-    const [before, after] = this.#lines.ignored.split("{}");
-    const lines = (isPane ? [] : unreadable(this.#figure)).map(({ written, examples }) => before + written + after + examples);
+    const lines = isPane ? [] : unreadable(this.#figure, lineAbout);
     lines.forEach(warnOnce);
     Object.assign(this.#ignored, { textContent: lines.join("\n"), hidden: lines.length === 0 });
   }

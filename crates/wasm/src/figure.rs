@@ -41,6 +41,25 @@ pub fn problems(script: JsString, lang: Option<JsString>) -> Result<String, JsVa
     Ok(lines.join("\n"))
 }
 
+/// The line about an attribute that has no effect as it is written. The element doesn't ask about a
+/// time or an earlier script that it has found.
+#[wasm_bindgen(js_name = figureIgnored, skip_typescript)]
+pub fn ignored(name: &str, value: &str, lang: Option<JsString>) -> Result<Option<String>, JsValue> {
+    let lacks = |list: &str| {
+        let mut words = value.split(|c: char| c == ',' || c.is_whitespace());
+        words.any(|word| !word.is_empty() && !list.split(' ').any(|known| known == word))
+    };
+    let examples = match (name, figure::LISTS.iter().find(|it| it.0 == name)) {
+        ("at" | "from", _) => "6.5s".to_owned(),
+        ("before", _) => "#old (<pre id=\"old\">)".to_owned(),
+        ("speed", _) if !value.trim().parse().is_ok_and(|it: f64| it > 0.0) => "0.5, 2".to_owned(),
+        (_, Some((_, list))) if lacks(list) => list.replace(' ', ", "),
+        _ => return Ok(None),
+    };
+    let texts = highwater_words::page(argument::lang(lang)?);
+    Ok(Some(texts.figure_ignores(&format!("{name}=\"{value}\""), &examples)))
+}
+
 /// See [`figure::choose`].
 #[wasm_bindgen(js_name = figureChoice, skip_typescript)]
 pub fn choice(

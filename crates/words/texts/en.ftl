@@ -228,6 +228,8 @@ page-problem-count =
 page-problem-at = Line { $line }, column { $column }
 page-not-run-yet = Not run yet
 page-not-listed = { $count } more not shown
+# $attribute, $examples
+page-figure-ignores = This figure ignores { $attribute }. Values that it can read: { $examples }
 page-problems-unlisted = Further problems that are not marked: { $count }
 page-no-run = This script has errors and cannot run.
 page-no-run-here = Open it in the playground to fix them.

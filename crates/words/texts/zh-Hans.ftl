@@ -208,6 +208,7 @@ page-problem-count = { $count } 个问题
 page-problem-at = 第 { $line } 行第 { $column } 列
 page-not-run-yet = 尚未运行
 page-not-listed = 另有 { $count } 项未显示
+page-figure-ignores = 插图忽略了 { $attribute }。可用的值例如：{ $examples }
 page-problems-unlisted = 另有 { $count } 个问题未标出
 page-no-run = 此脚本有错误，无法运行。
 page-no-run-here = 请在 Highwater 中打开并修改。

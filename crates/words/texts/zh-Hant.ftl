@@ -208,6 +208,7 @@ page-problem-count = { $count } 個問題
 page-problem-at = 第 { $line } 行第 { $column } 欄
 page-not-run-yet = 尚未執行
 page-not-listed = 另有 { $count } 項未顯示
+page-figure-ignores = 插圖忽略了 { $attribute }。可用的值例如：{ $examples }
 page-problems-unlisted = 另有 { $count } 個問題未標出
 page-no-run = 此腳本有錯誤，無法執行。
 page-no-run-here = 請在 Highwater 中開啟並修改。

@@ -2,6 +2,7 @@
 
 use highwater_chart::Parts;
 use highwater_protocol::Time;
+use highwater_scenario::edit::figure::LISTS;
 use highwater_scenario::literal::Duration;
 use highwater_scenario::{Lang, nearest};
 use highwater_words::texts;
@@ -18,11 +19,6 @@ const HTML: &str = "accesskey anchor autocapitalize autocorrect autofocus class 
 const COMMON: &str = "alt classname key markdown ref";
 /// How further ones begin, also those of Vue.
 const PREFIXES: [&str; 8] = ["aria-", "data-", "on", "xml", "v-", ":", "@", "{"];
-const SHOWN: &str = "verdict stage cluster controls timeline actions overview controllers leaders \
-                     leader_count replicas isr offsets groups producers";
-/// The attributes whose values are words from a list.
-const LISTS: [(&str, &str); 3] =
-    [("show", SHOWN), ("theme", "light dark"), ("loading", "click lazy eager")];
 
 /// Names and values. A block without an element has none.
 #[derive(Default)]
@@ -153,7 +149,7 @@ mod tests {
     #[test]
     fn the_manual_names_every_attribute_and_all_that_can_be_shown() {
         let manual = include_str!("../../../../docs/reference/element.md");
-        for word in OWN.split(' ').chain(SHOWN.split(' ')) {
+        for word in OWN.split(' ').chain(LISTS[0].1.split(' ')) {
             assert!(manual.contains(&format!("`{word}`")), "{word}");
         }
     }

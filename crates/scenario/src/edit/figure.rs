@@ -14,6 +14,12 @@ use crate::{Lang, Severity, compile};
 use highwater_protocol::Time;
 use highwater_words::texts;
 
+const SHOWN: &str = "verdict stage cluster controls timeline actions overview controllers leaders \
+                     leader_count replicas isr offsets groups producers";
+/// A figure's attributes whose values are words from a list.
+pub const LISTS: [(&str, &str); 3] =
+    [("show", SHOWN), ("theme", "light dark"), ("loading", "click lazy eager")];
+
 /// Several values of a setting, as in `orders min.insync.replicas=1,2,3`, or for the last word of
 /// an action, as in `pause broker 3 for 2s,4s`. `2s..4s` stands for the lengths from 2 s to 4 s.
 #[derive(Clone, PartialEq, Eq, Debug)]

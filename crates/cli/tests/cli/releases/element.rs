@@ -29,9 +29,6 @@ pub fn of(checkout: &Path) -> BTreeSet<String> {
         ("attribute", &control, "figure.getAttribute(", ")"),
         // Only `highwater docs` reads `still`.
         ("attribute", &pictures, "self.time(", ")"),
-        ("show", &attributes, "const PARTS = [", "]"),
-        ("show", &attributes, "const PANELS = [", "]"),
-        ("show", &attributes, "[...PARTS,", "]"),
         ("parts", &parts, "const NAMES:", "\n];"),
         ("event", &source, "this.#tell(", ")"),
     ] {
@@ -40,6 +37,8 @@ pub fn of(checkout: &Path) -> BTreeSet<String> {
             lines.extend(quoted.map(|name| format!("{kind} {name}")));
         }
     }
+    let shown = highwater_scenario::edit::figure::LISTS[0].1;
+    lines.extend(shown.split(' ').map(|name| format!("show {name}")));
     let class = source.lines().skip_while(|line| !line.starts_with("class "));
     for line in class.take_while(|line| *line != "}").filter_map(|line| line.strip_prefix("  ")) {
         let Some((name, _)) = line.trim_start_matches("async ").split_once('(') else { continue };
