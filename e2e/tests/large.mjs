@@ -46,7 +46,7 @@ test("the plain field lays out no long script", async ({ page, context, url }) =
   await context.route("**/editor.js*", () => {});
   await page.goto(url + linkWith(100_000, () => ""));
   await page.waitForFunction(() => document.querySelector(".editor textarea")?.value.length > 100_000);
-  assert.ok(await page.locator(by("plain-editor")).isHidden());
+  assert.ok(await page.locator(ui.plainEditor).isHidden());
 });
 
 test("of hundreds of expectations, those that fail are listed first", async ({ page, url }) => {

@@ -206,6 +206,18 @@ fn recognise(
         return Ok(Format::ZooKeeper);
     }
     let is_nested = parsed.problems.is_empty() && parsed.documents.iter().any(Yaml::is_nested);
+    read_settings(input, text, is_nested, start, reader, pending)
+}
+
+/// Reads properties or variables. A file that is nested YAML has neither.
+fn read_settings(
+    input: &Input,
+    text: &str,
+    is_nested: bool,
+    start: Place,
+    reader: &mut Reader,
+    pending: &mut Pending,
+) -> Result<Format, Problem> {
     let is_other = is_nested || others::is_no_properties(input.name, text);
     let (entries, unreadable) =
         if is_other { Default::default() } else { syntax::properties::parse(text, start) };

@@ -206,11 +206,11 @@ fn franz_go_goes_back_a_minute_if_it_cannot_locate_a_truncation() {
              at 105s crash broker 1\nat 106s truncate orders/0 to 900 on broker 1\n\
              at 115s start broker 1\nrun 140s"
         ));
-        let resets = run.trace().facts.iter().filter_map(|(_, fact)| match fact.event {
+        let mut resets = run.trace().facts.iter().filter_map(|(_, fact)| match fact.event {
             TraceEvent::Node(Event::PositionReset { to, .. }) => Some(to),
             _ => None,
         });
-        resets.last().expect("the position was reset")
+        resets.next_back().expect("the position was reset")
     };
     let rewound = resumes_at("2.0", "");
     assert!((385..=400).contains(&rewound), "{rewound}");

@@ -56,7 +56,7 @@ fn begins_entry(line: &str, said: &str) -> bool {
         || is_option && said.contains('=') && said.ends_with(['"', '\'', '\\'])
 }
 
-/// Whether a line quotes a part of an entry, as a sentence may. `user_id` is a usual key of records.
+/// Whether a line quotes a part of an entry, as a sentence may. `user_id` is a record's key.
 fn quotes_entry(line: &str) -> bool {
     let mut quoted = line.match_indices("=\"").map(|(at, _)| name_before(&line[..at]));
     line.to_ascii_lowercase().contains("jaas")
