@@ -167,13 +167,14 @@ class HighWater extends HTMLElement {
   }
 
   /** Runs a script: the one in the element or before it, if none is given. */
-  async load(script = this.#written(), time = this.#start()) {
+  async load(script = this.#written(), time) {
     this.pause();
     this.#script = script;
     try {
       this.#offer(1);
       await loadLanguage(this.#language, engine);
       this.#engine = await engine();
+      time ??= this.#start();
       if (!/^\s*[^#\s]/m.test(script)) throw Object.assign(new Error(this.#engine.words(this.#language).empty), { diagnostics: [] });
       if (this.hasAttribute("sandbox")) return await this.#openSandbox(script);
       const runs = [script, this.#before].map((text) => (text === undefined ? text : new this.#engine.Simulation(text)));
@@ -213,14 +214,14 @@ class HighWater extends HTMLElement {
   play() {
     if (this.#button) return void this.#begin().then(() => this.#run && this.play());
     if (this.#sandbox) return this.#sandbox.play();
-    if (this.#rests || this.#time >= this.#end) this.#time = instantIn(this, "from") ?? (this.#control?.isLeadIn ? this.#start() : 0);
+    if (this.#rests || this.#time >= this.#end) this.#time = instantIn(this, "from", this.#engine) ?? (this.#control?.isLeadIn ? this.#start() : 0);
     this.#playTo();
   }
 
   /** Plays up to the instant that the figure shows now. */
   #playIntro() {
     const goal = this.#time;
-    this.#time = Math.min(instantIn(this, "from") ?? 0, goal);
+    this.#time = Math.min(instantIn(this, "from", this.#engine) ?? 0, goal);
     this.#playTo({ goal, rests: this.#rests });
   }
 
@@ -233,7 +234,7 @@ class HighWater extends HTMLElement {
       this.#paintCharts(charts, cluster);
       fill(this.#part("#stage"), bare(cluster));
     };
-    this.#sandbox = new Sandbox({ figure: this, engine: this.#engine, script, time: instantIn(this, "at") ?? 0, paint, isVisible, prefersStill, playground, looksInLink: () => looksInLink(this.#language, themeOf(this)) });
+    this.#sandbox = new Sandbox({ figure: this, engine: this.#engine, script, time: instantIn(this, "at", this.#engine) ?? 0, paint, isVisible, prefersStill, playground, looksInLink: () => looksInLink(this.#language, themeOf(this)) });
     this.#clearNotice();
     this.#dismiss();
     this.#part("slot").className = "live";
@@ -404,7 +405,7 @@ class HighWater extends HTMLElement {
 
   /** The instant in the attribute `at`, such as `6.5s`; by default the one that shows most, or the start. */
   #start() {
-    return instantIn(this, "at") ?? (this.#playsFromStart ? 0 : Infinity);
+    return instantIn(this, "at", this.#engine) ?? (this.#playsFromStart ? 0 : Infinity);
   }
 
   get #language() {

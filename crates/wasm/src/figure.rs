@@ -4,6 +4,7 @@ use crate::refusal::Refusal;
 use crate::{argument, to_js};
 use highwater_explain::message::figures::count;
 use highwater_scenario::edit::figure::{self, Choice};
+use highwater_scenario::literal::Duration;
 use highwater_scenario::{Diagnostic, Lang, compile, text};
 use js_sys::{JsString, Number};
 use serde::Serialize;
@@ -41,8 +42,14 @@ pub fn problems(script: JsString, lang: Option<JsString>) -> Result<String, JsVa
     Ok(lines.join("\n"))
 }
 
-/// The line about an attribute that has no effect as it is written. The element doesn't ask about a
-/// time or an earlier script that it has found.
+/// The time in an attribute, in microseconds.
+#[wasm_bindgen(js_name = figureInstant, skip_typescript)]
+pub fn instant(value: &str) -> Option<f64> {
+    Duration::parse(value.trim()).map(|it| it.micros as f64)
+}
+
+/// The line about an attribute that has no effect as it is written. The element asks about `before`
+/// only if that selects nothing.
 #[wasm_bindgen(js_name = figureIgnored, skip_typescript)]
 pub fn ignored(name: &str, value: &str, lang: Option<JsString>) -> Result<Option<String>, JsValue> {
     let lacks = |list: &str| {
@@ -50,7 +57,7 @@ pub fn ignored(name: &str, value: &str, lang: Option<JsString>) -> Result<Option
         words.any(|word| !word.is_empty() && !list.split(' ').any(|known| known == word))
     };
     let examples = match (name, figure::LISTS.iter().find(|it| it.0 == name)) {
-        ("at" | "from", _) => "6.5s".to_owned(),
+        ("at" | "from", _) if instant(value).is_none() => "6.5s".to_owned(),
         ("before", _) => "#old (<pre id=\"old\">)".to_owned(),
         ("speed", _) if !value.trim().parse().is_ok_and(|it: f64| it > 0.0) => "0.5, 2".to_owned(),
         (_, Some((_, list))) if lacks(list) => list.replace(' ', ", "),

@@ -245,7 +245,7 @@ impl Witness<'_> {
                 let id = self.subject.partition?;
                 // The history has only what leaders deleted.
                 run.history().log_start(id).and_then(|it| it.at(at)) == Some(start)
-                    || crate::phases::reported(run, (at, at), |_, event| {
+                    || reported(run, (at, at), |_, event| {
                         matches!(event, Event::LogStartMoved { partition, start: own, .. }
                             if (partition, own) == (id, start))
                     })
