@@ -25,8 +25,7 @@ fn main() {
         text: fs::read_to_string(name).unwrap_or_else(|error| panic!("{name}: {error}")),
     };
     let languages = ["texts/en.ftl", "texts/zh-Hans.ftl", "texts/zh-Hant.ftl"].map(read);
-    let public = read("texts/public.txt").text;
-    match tables::tables(&languages).and_then(|all| tables::with_statuses(all, &public)) {
+    match tables::tables(&languages) {
         Ok(tables) => {
             let folder = env::var_os("OUT_DIR").expect("Cargo sets it");
             let write = |name: &str, text: String| {

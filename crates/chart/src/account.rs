@@ -101,8 +101,7 @@ impl Account {
         account
     }
 
-    /// Internal: adds the phases of the outages, and which faults did the harm.
-    #[doc(hidden)]
+    /// Adds the phases of the outages, and which faults did the harm.
     pub fn explain(&self, diagnosis: &Diagnosis) {
         self.diagnosed.get_or_init(|| Diagnosed {
             phases: diagnosis.phases(),
@@ -118,8 +117,7 @@ impl Account {
         self.diagnosed.get().is_some_and(|own| own.harmful_actions.binary_search(&action).is_ok())
     }
 
-    /// Internal: the same with the harms of the run's diagnosis, and nothing else of it yet.
-    #[doc(hidden)]
+    /// The same with the harms of the run's diagnosis, and nothing else of it yet.
     pub fn with_harms(run: &Run, ledger: &Ledger, harms: &Harms) -> Account {
         let (history, schedule) = (run.history(), run.schedule());
         let mut partitions = vec![PartitionAccount::default(); history.partitions.len()];

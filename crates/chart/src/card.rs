@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: the picture that travels. It has a title, the
-//! verdict with its reason, the cluster beside its charts, a note, and its origin.
+//! The picture that travels. It has a title, the verdict with its reason, the cluster beside its
+//! charts, a note, and its origin.
 
 mod clusters;
 mod film;

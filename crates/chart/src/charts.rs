@@ -21,7 +21,7 @@ use highwater_protocol::Time;
 use highwater_sim::{History, Run, Schedule};
 use overlay::Overlay;
 
-/// Internal: what only some pictures have.
+/// What only some pictures have.
 #[derive(Clone, Copy, Default)]
 pub struct Extras<'a> {
     /// Whether a page moves a clock over the picture, and writes [`Overlay::values`] into it.
@@ -35,7 +35,7 @@ pub struct Extras<'a> {
     pub wall: Option<&'a dyn Fn(Time) -> Time>,
 }
 
-/// Internal: an earlier run, whose charts stand above those of the later one.
+/// An earlier run, whose charts stand above those of the later one.
 #[derive(Clone, Copy)]
 pub struct Ghost<'a> {
     pub run: &'a Run,
@@ -70,8 +70,7 @@ impl Chart {
         Chart::with_account(history, schedule, &Account::default(), options, cache)
     }
 
-    /// Internal: the same with what only some pictures have.
-    #[doc(hidden)]
+    /// The same with what only some pictures have.
     pub fn with_extras(
         of: (&Run, &Account),
         options: &Options,
@@ -81,8 +80,7 @@ impl Chart {
         Chart::with_overlay(of, options, cache, extras).0
     }
 
-    /// Internal: the same, and what a page lays over it.
-    #[doc(hidden)]
+    /// The same, and what a page lays over it.
     pub fn with_overlay(
         (run, account): (&Run, &Account),
         options: &Options,

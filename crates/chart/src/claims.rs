@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: what the labels of a picture claim.
+//! What the labels of a picture claim.
 //!
 //! A label that is more than a name is made from a [`Claim`]: a value with its subject, about a
 //! span of the run. Each subject has a file with its values and their words. Pictures keep their

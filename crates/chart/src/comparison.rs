@@ -44,7 +44,6 @@ pub struct SchemeRow<'a> {
 }
 
 impl<'a> SchemeRow<'a> {
-    #[doc(hidden)]
     pub fn new(name: String, figures: &'a Figures) -> SchemeRow<'a> {
         SchemeRow {
             name,

@@ -38,8 +38,7 @@ pub enum Severity {
 }
 
 impl Severity {
-    /// Internal: the colour of a verdict's tone.
-    #[doc(hidden)]
+    /// The colour of a verdict's tone.
     pub fn of(tone: Tone) -> Severity {
         match tone {
             Tone::Neutral => Severity::Neutral,
@@ -85,8 +84,7 @@ pub(crate) fn fitted(pen: Pen, at: (f64, f64), room: f64, text: &str) -> String 
 }
 
 impl Cover {
-    /// Internal: the cover of a run, which may have another title. It says that it is simulated.
-    #[doc(hidden)]
+    /// The cover of a run, which may have another title. It says that it is simulated.
     pub fn of(synopsis: Synopsis, title: Option<&str>, lang: Lang) -> Cover {
         let Synopsis { title: own, release, verdict, settings } = synopsis;
         let verdict = verdict.into_iter().map(|(text, tone)| (text, Severity::of(tone))).collect();
@@ -94,8 +92,7 @@ impl Cover {
         Cover { title: title.map_or(own, str::to_owned), release, verdict, settings }
     }
 
-    /// Internal: puts a sentence on an earlier run right below the verdict's first.
-    #[doc(hidden)]
+    /// Puts a sentence on an earlier run right below the verdict's first.
     pub fn compare(&mut self, sentence: String) {
         self.verdict.insert(self.verdict.len().min(1), (sentence, Severity::Neutral));
     }

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: a figure in a document. It is the cluster at
-//! one instant, above a small chart of the whole run.
+//! A figure in a document. It is the cluster at one instant, above a small chart of the whole run.
 
 pub(crate) mod sandbox;
 

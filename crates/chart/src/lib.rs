@@ -40,7 +40,6 @@ mod account;
 mod animation;
 mod card;
 mod charts;
-#[doc(hidden)]
 pub mod claims;
 mod columns;
 mod comparison;
@@ -74,35 +73,26 @@ mod words;
 
 pub use account::Account;
 pub use animation::animation;
-#[doc(hidden)]
 pub use card::{Card, CardTexts, FilmFrame, Viewpoint};
 pub use charts::overlay::OverviewRow;
-#[doc(hidden)]
 pub use charts::{Extras, Ghost};
-#[doc(hidden)]
 pub use charts::{
     overlay::{FaultName, Overlay},
     zoom::Zoom,
 };
 pub use comparison::SchemeRow;
 pub use cover::{Cover, Severity, Sheet};
-#[doc(hidden)]
 pub use figure::{Figure, FigureOptions, sandbox::SandboxPicture};
 pub use legend::{LegendEntry, LegendSection, SAMPLE_HEIGHT, SAMPLE_WIDTH, legend, legend_of};
 pub use linked::linked;
 pub use look::text::text_width;
 pub use messages::{Mark, Selection, SpaceTime};
 pub use observed::Observed;
-#[doc(hidden)]
 pub use observed::time_of_day;
 pub use options::{Options, PanelKind};
-#[doc(hidden)]
 pub use picture::parts::Parts;
-#[doc(hidden)]
 pub use picture::promise::Promise;
-#[doc(hidden)]
 pub use picture::rendered::{Caption, Node, Party, RenderedCluster, Target};
-#[doc(hidden)]
 pub use picture::steps::Step;
 pub use picture::{ClusterPicture, Motion, Pace, Player};
 pub use pyramid::Cache;
@@ -111,10 +101,8 @@ pub use scale::{TimeAxis, ValueScale};
 pub use shapes::{Anchor, Chart, Class, Glyph, Item, Panel, Rect, Shape};
 pub use signs::{ActionSign, action_signs, is_recovery};
 pub use slide::slide;
-#[doc(hidden)]
 pub use slide::slide_with;
 pub use svg::Theme;
-#[doc(hidden)]
 pub use terms::Term;
 pub use topics::first_partition;
 pub use words::band_name;

@@ -38,7 +38,7 @@ impl Chart {
     }
 }
 
-/// Internal: `23:37:48`, exact to `step` microseconds.
+/// `23:37:48`, exact to `step` microseconds.
 pub fn time_of_day(time: Time, step: u64) -> String {
     let (seconds, millis) = (time.0 % DAY / 1_000_000, time.0 / 1_000 % 1_000);
     let mut label = format!("{:02}:{:02}", seconds / 3_600, seconds / 60 % 60);

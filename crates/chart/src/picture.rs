@@ -66,8 +66,7 @@ impl ClusterPicture {
         ClusterPicture::showing(run, ledger, (partition, false), lang)
     }
 
-    /// Internal: the same, or the whole cluster with that partition marked.
-    #[doc(hidden)]
+    /// The same, or the whole cluster with that partition marked.
     pub fn showing(
         run: &Run,
         ledger: &Ledger,
@@ -94,8 +93,7 @@ impl ClusterPicture {
         Some(flow)
     }
 
-    /// Internal: the same with only some of its parts.
-    #[doc(hidden)]
+    /// The same with only some of its parts.
     #[must_use]
     pub fn with_parts(mut self, parts: Parts) -> ClusterPicture {
         self.moments.retain(|moment| parts.has(moment.part));
@@ -111,8 +109,7 @@ impl ClusterPicture {
             && self.logs.len() == 1
     }
 
-    /// Internal: the same with or without buttons, such as "Crash".
-    #[doc(hidden)]
+    /// The same with or without buttons, such as "Crash".
     #[must_use]
     pub fn with_controls(self, has_controls: bool) -> ClusterPicture {
         ClusterPicture { has_controls, ..self }
@@ -123,21 +120,18 @@ impl ClusterPicture {
         self.has_controls && self.parts.has(Part::Details)
     }
 
-    /// Internal: whether a run has several partitions, beside those of Kafka's own topics.
-    #[doc(hidden)]
+    /// Whether a run has several partitions, beside those of Kafka's own topics.
     pub fn has_several(run: &Run) -> bool {
         ordinary(run.history()).nth(1).is_some()
     }
 
-    /// Internal: whether the picture of the whole cluster differs from that of one partition.
-    #[doc(hidden)]
+    /// Whether the picture of the whole cluster differs from that of one partition.
     pub fn has_overview(run: &Run) -> bool {
         ClusterPicture::has_several(run) || facts::is_about_clients(run)
     }
 
-    /// Internal: the instant of a window that shows most by itself: the last loss, else the middle
-    /// of the longest outage, else the end. It is never before the verdict's harm.
-    #[doc(hidden)]
+    /// The instant of a window that shows most by itself: the last loss, else the middle of the
+    /// longest outage, else the end. It is never before the verdict's harm.
     pub fn telling(&self, (from, to): (Time, Time)) -> Time {
         let since = self.point.as_ref().and_then(|point| point.since(None));
         let since = since.filter(|since| *since <= to).unwrap_or(from);

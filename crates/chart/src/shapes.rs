@@ -193,7 +193,6 @@ highwater_words::words! {
         Badge = "m-6.5 0a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0z",
         SmallCross = "m-2.5-2.5l5 5m0-5l-5 5",
         /// A disk that is large enough for a digit.
-        #[doc(hidden)]
         LargeDisk = "m-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0z",
     }
 }
@@ -438,49 +437,33 @@ highwater_words::words! {
         Reordered = "d-ord",
         ReorderedMark = "d-mo",
         /// Which partition or run a title is about.
-        #[doc(hidden)]
         Subheading = "sub",
         /// A word of a title in the gutter.
-        #[doc(hidden)]
         SideTitle = "side",
-        #[doc(hidden)]
         TimeLabel = "time",
         /// A member of the ISR whose link to the leader is cut.
-        #[doc(hidden)]
         CutInSync = "b-ci",
         /// A leader that has been replaced, and doesn't know.
-        #[doc(hidden)]
         Deposed = "b-z",
         /// A member that is down or paused, and still has the partition.
-        #[doc(hidden)]
         MemberAway = "g-away",
         /// The inside of a loss that is too large for solid red.
-        #[doc(hidden)]
         LostWash = "losw",
         /// Records with a harm that has no class of its own.
-        #[doc(hidden)]
         Harmed = "hrm",
         /// The same for a reader's harm.
-        #[doc(hidden)]
         Misread = "g-mis",
-        #[doc(hidden)]
         HarmMark = "m-h",
         /// The verdict's harm, in amber.
-        #[doc(hidden)]
         HarmLabel = "t-mh",
         /// That the harm of an earlier run is gone.
-        #[doc(hidden)]
         CureLabel = "t-ok",
         /// A leader that none of its followers can reach.
-        #[doc(hidden)]
         CutLeader = "b-cl",
         /// The disk with the number of an outage's phase.
-        #[doc(hidden)]
         PhaseBadge = "ph",
-        #[doc(hidden)]
         PhaseNumber = "t-ph",
         /// Where the high watermark falls.
-        #[doc(hidden)]
         FallMark = "m-fl",
     }
 }

@@ -26,7 +26,7 @@ pub fn slide(
     slide_with((run, account), (partition, false), window, cover, sheet, Extras::default())
 }
 
-/// Internal: the same with what only some pictures have.
+/// The same with what only some pictures have.
 pub fn slide_with(
     (run, account): (&Run, &Account),
     (partition, is_whole): (PartitionId, bool),

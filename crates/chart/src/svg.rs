@@ -14,12 +14,9 @@ use attributes::Attributes;
 use highwater_words::Lang;
 use std::fmt::Write;
 
-#[doc(hidden)]
 pub use cluster::{cluster, styled};
 pub use heading::Heading;
-#[doc(hidden)]
 pub use origin::{with_line, with_origin};
-#[doc(hidden)]
 pub use still::{Still, figure};
 
 /// Which colours an SVG takes.

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: Kafka's words that a page explains where they
-//! stand.
+//! Kafka's words that a page explains where they stand.
 
 use highwater_words::{Lang, Wordings};
 

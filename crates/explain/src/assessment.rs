@@ -106,7 +106,6 @@ impl Assessment {
         }
     }
 
-    #[doc(hidden)]
     pub fn harms(&self) -> &Harms {
         &self.harms
     }
@@ -122,8 +121,7 @@ impl Assessment {
         })
     }
 
-    /// Internal: the first harm of line one. Line two and the first advice belong to it.
-    #[doc(hidden)]
+    /// The first harm of line one. Line two and the first advice belong to it.
     pub fn first_kind(&self) -> Option<Kind> {
         match self.leading_notice() {
             Some(notice) if notice.is_harm() => Some(Kind::Unfinished),
@@ -154,8 +152,7 @@ impl Assessment {
             && !self.harms.iter().any(|harm| harm.kind.is_of_output())
     }
 
-    /// Internal: whether the data are safe, and no client had more than an outage of writes.
-    #[doc(hidden)]
+    /// Whether the data are safe, and no client had more than an outage of writes.
     pub fn is_at_most_an_outage(&self) -> bool {
         self.tone_of(Part::Data) == Tone::Good
             && self.unfinished.is_none()
@@ -163,8 +160,7 @@ impl Assessment {
             && self.stated().all(|harm| harm.impact.kind == Kind::Writes)
     }
 
-    /// Internal: whether there is nothing to prevent, and nothing left to repair.
-    #[doc(hidden)]
+    /// Whether there is nothing to prevent, and nothing left to repair.
     pub fn is_all_well(&self) -> bool {
         let is_untested = matches!(self.first(), Conclusion::Empty | Conclusion::NotGuaranteed(_));
         self.last_state.is_well()
@@ -173,7 +169,6 @@ impl Assessment {
     }
 
     /// Whether a harm's last state only names faults, and so adds little to the two lines.
-    #[doc(hidden)]
     pub fn ends_with_only_faults(&self) -> bool {
         let LastState { copies, unread, .. } = &self.last_state;
         !self.last_state.is_well()

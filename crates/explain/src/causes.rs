@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: the causes of a run's harms, found by running
-//! its schedule again with fewer faults, with fixes of Kafka and with other seeds.
+//! The causes of a run's harms, found by running its schedule again with fewer faults, with fixes
+//! of Kafka and with other seeds.
 
 use crate::assessment::Assessment;
 use crate::why::Bug;

@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: two runs side by side. What changed in the
-//! script and in the result, from when on, and what became of the harm.
+//! Two runs side by side. What changed in the script and in the result, from when on, and what
+//! became of the harm.
 
 mod fate;
 mod lines;
@@ -117,8 +117,7 @@ impl Contrast {
         Row { name, cells: [0, 1].map(cell), trend: Ordering::Equal }
     }
 
-    /// Internal: what stands above each run in a picture. It names the change, if that is short.
-    #[doc(hidden)]
+    /// What stands above each run in a picture. It names the change, if that is short.
     pub fn headings(&self, lang: Lang) -> [String; 2] {
         const LETTERS_MAX: usize = 24;
         let (t, cells) = (highwater_words::diff(lang), self.script(lang).cells);

@@ -32,7 +32,6 @@ pub use change::{Burden, Change, Owner};
 pub use figures::{Figures, GroupFigures, PartitionFigures, ProducerFigures};
 pub use price::{GroupPrice, Price};
 pub use writer::AdviceWriter;
-#[doc(hidden)]
 pub use {
     measures::Measure,
     proof::{ProvedSetting, proved_settings},

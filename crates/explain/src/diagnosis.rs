@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: the one diagnosis of a run, as plain data.
-//! Verdict, story, "Why", advice and JSON select from it and word it.
+//! The one diagnosis of a run, as plain data. Verdict, story, "Why", advice and JSON select from it
+//! and word it.
 
 mod absorption;
 mod normal;
@@ -166,7 +166,6 @@ impl RootCause {
 impl Why<'_> {
     /// Uses the trials if they have been run. It runs them only if logs differ, since nothing else
     /// names the bug behind that.
-    #[doc(hidden)]
     pub fn diagnosis(&self) -> Arc<Diagnosis> {
         if self.assessment().harms.is_stated(Kind::Diverged) {
             self.causes();

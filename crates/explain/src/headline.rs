@@ -104,7 +104,6 @@ pub enum Headline {
 /// A harm to the producer or group that had most of it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Delivery {
-    #[doc(hidden)]
     pub kind: Kind,
     pub name: String,
     /// Of all producers or groups.
@@ -146,7 +145,6 @@ pub enum Trouble {
     /// It processed records that no longer exist.
     Gone(u64),
     /// It starts over at its committed offset again and again.
-    #[doc(hidden)]
     Loop { partition: String, offset: Offset, times: u64 },
 }
 

@@ -11,13 +11,10 @@
 //!   phases into the reasons of earlier releases.
 
 pub mod assessment;
-#[doc(hidden)]
 pub mod causes;
-#[doc(hidden)]
 pub mod contrast;
 pub mod counterfactual;
 mod deprecated;
-#[doc(hidden)]
 pub mod diagnosis;
 mod families;
 pub mod groups;
@@ -27,10 +24,8 @@ mod notice;
 mod released;
 pub mod rolling;
 pub mod standing;
-#[doc(hidden)]
 pub mod sweep;
 pub mod synopsis;
-#[doc(hidden)]
 pub mod tour;
 pub mod unfinished;
 pub mod verdict;

@@ -14,7 +14,6 @@ mod names;
 pub mod rolling;
 mod roster;
 mod scope;
-#[doc(hidden)]
 pub mod story;
 mod transactions;
 pub mod verdict;
@@ -22,8 +21,6 @@ pub(crate) mod waits;
 pub mod why;
 
 pub use highwater_words::WhyTexts as Texts;
-#[expect(deprecated, reason = "it is part of the public API")]
-pub use highwater_words::fill;
 pub use names::Names;
 pub use roster::Roster;
 pub use why::Sentences;

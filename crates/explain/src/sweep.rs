@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: the result of each script of a sweep.
+//! The result of each script of a sweep.
 
 use crate::contrast::{Measure, Summary, Tally};
 use crate::headline::Tone;

@@ -64,8 +64,7 @@ impl Synopsis {
     }
 }
 
-/// Internal: the least that a picture says of what was run: `Kafka 4.3 · 3 brokers · acks=1`.
-#[doc(hidden)]
+/// The least that a picture says of what was run: `Kafka 4.3 · 3 brokers · acks=1`.
 pub fn setup(plan: &Plan, run: &Run, partition: PartitionId, lang: Lang) -> String {
     let brokers =
         highwater_words::page(lang).broker_count(&plan.schedule.brokers.len().to_string());

@@ -1,6 +1,5 @@
-//! Internal, and no part of the released interface: the instants at which a run is told to someone
-//! who only watches. They are its author's notes, or else the steps of its story. The page, frames,
-//! figures and GIFs all stop at the same ones.
+//! The instants at which a run is told to someone who only watches. They are its author's notes, or
+//! else the steps of its story. The page, frames, figures and GIFs all stop at the same ones.
 
 use crate::message::figures::{count, short_instant};
 use crate::message::join;

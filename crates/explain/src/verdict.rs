@@ -24,7 +24,6 @@ pub struct Verdict<'a> {
     pub assessment: Assessment,
     run: &'a Run,
     ledger: Ledger,
-    #[doc(hidden)]
     pub outcome: Outcome,
     why: Why<'a>,
     sentences: Sentences,
@@ -55,7 +54,6 @@ impl<'a> Verdict<'a> {
     }
 
     /// The same for a run of `plan`: each line of its script is a fault.
-    #[doc(hidden)]
     pub fn of(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
         Verdict { plan: Some(plan), ..Verdict::new(run, lang) }
     }
@@ -70,35 +68,29 @@ impl<'a> Verdict<'a> {
     }
 
     /// The search for its causes, for callers that show progress or keep the result.
-    #[doc(hidden)]
     pub fn inquiry(&self) -> Inquiry {
         Inquiry::new(self.plan, self.run, &self.assessment)
     }
 
-    #[doc(hidden)]
     pub fn set_causes(&self, causes: Arc<Causes>) {
         self.why.reading().set_causes(Arc::clone(self.causes.get_or_init(|| causes)));
     }
 
-    #[doc(hidden)]
     pub fn causes(&self) -> &Arc<Causes> {
         let causes = self.causes.get_or_init(|| Arc::new(at_once(self.inquiry().causes())));
         self.why.reading().set_causes(Arc::clone(causes));
         causes
     }
 
-    #[doc(hidden)]
     pub fn writer(&self) -> StoryWriter<'_> {
         StoryWriter::new(self.why(), &self.sentences)
     }
 
-    #[doc(hidden)]
     pub fn story(&self) -> &Story {
         self.story.get_or_init(|| self.writer().story())
     }
 
     /// What a reader must know besides the story.
-    #[doc(hidden)]
     pub fn remarks(&self) -> Vec<Remark> {
         let story = self.story();
         let mut all = remarks(&self.why, &self.assessment, &self.sentences);
@@ -108,7 +100,6 @@ impl<'a> Verdict<'a> {
 
     /// What follows the story's steps. Beside a harm, it lacks the remarks that only keep a run
     /// from passing for a good one, and says that the run ends too early only if no step shows it.
-    #[doc(hidden)]
     pub fn ending(&self) -> Vec<String> {
         let story = self.story();
         let names = self.sentences.names();
@@ -164,7 +155,6 @@ impl<'a> Verdict<'a> {
     }
 
     /// The same with the remarks that matter, for a place that has no story.
-    #[doc(hidden)]
     pub fn answer(&self) -> Vec<String> {
         let mut remarks = remarks(&self.why, &self.assessment, &self.sentences);
         if remarks.len() == 1 && self.assessment.ends_with_only_faults() {
@@ -178,8 +168,7 @@ impl<'a> Verdict<'a> {
         self.harm_in_short(&[Kind::Skipped])
     }
 
-    /// Internal: the same for the worst of some kinds of harm.
-    #[doc(hidden)]
+    /// The same for the worst of some kinds of harm.
     pub fn harm_in_short(&self, kinds: &[Kind]) -> Option<Vec<String>> {
         let mut all = self.assessment.conclusions.iter();
         let statement = all.find(|own| own.kind().is_some_and(|kind| kinds.contains(&kind)))?;
@@ -207,8 +196,7 @@ impl<'a> Verdict<'a> {
         group.map_or_else(Vec::new, |group| self.sentences.diagnosed(self.why(), &group))
     }
 
-    /// Internal: the short reason why an expectation's measure has its value.
-    #[doc(hidden)]
+    /// The short reason why an expectation's measure has its value.
     pub fn reason_for(&self, expectation: &Expectation) -> Option<String> {
         let fact = expect::decisive(expectation, self.run, &self.outcome, &self.ledger);
         let subject = self.subject_of(expectation, fact)?;
@@ -276,7 +264,6 @@ pub enum RemarkKind {
     Diverged,
     NotSimulated,
     Unfinished,
-    #[doc(hidden)]
     WeakerTopic,
 }
 

@@ -52,7 +52,6 @@ pub(crate) use explanation::each_once;
 pub(crate) use fault::Faults;
 pub(crate) use look::Change;
 pub(crate) use loss::both;
-#[doc(hidden)]
 pub use {
     bugs::Bug,
     lives::{Stage, StageKind},
@@ -133,12 +132,10 @@ impl Reading {
     }
 
     /// Disables lazy trials: the caller supplies the causes with [`Reading::set_causes`].
-    #[doc(hidden)]
     pub fn wait_for_causes(&self) {
         self.is_waiting.store(true, Ordering::Relaxed);
     }
 
-    #[doc(hidden)]
     pub fn set_causes(&self, causes: Arc<Causes>) {
         self.causes.get_or_init(|| causes);
     }
@@ -199,7 +196,6 @@ impl<'a> Why<'a> {
         Rc::clone(&self.reading)
     }
 
-    #[doc(hidden)]
     pub fn assessment(&self) -> &Arc<Assessment> {
         &self.reading.assessment
     }
@@ -290,7 +286,6 @@ impl<'a> Why<'a> {
     }
 
     /// `None` while somebody else is looking for them.
-    #[doc(hidden)]
     pub fn causes(&self) -> Option<&Causes> {
         let Reading { causes, is_waiting, .. } = &*self.reading;
         let find = || Arc::new(Causes::of(None, self.run));
@@ -308,8 +303,7 @@ impl<'a> Why<'a> {
         self.with_released_reasons(self.tell(subject))
     }
 
-    /// Internal: the same with waits only as phases.
-    #[doc(hidden)]
+    /// The same with waits only as phases.
     pub fn tell(&self, subject: &Subject) -> Explanation {
         self.confirmed(subject).unwrap_or_else(|| self.explain_from_history(subject))
     }

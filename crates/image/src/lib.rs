@@ -1,8 +1,5 @@
-//! Internal, and no part of the released interface: the files of pictures that are pixels. The
-//! tool and the page draw the pixels in their own ways, and both write them with this crate. The
-//! page loads it when it is first needed.
-
-#![doc(hidden)]
+//! The files of pictures that are pixels. The tool and the page draw the pixels in their own ways,
+//! and both write them with this crate. The page loads it when it is first needed.
 
 mod gif;
 

@@ -37,7 +37,6 @@ mod release;
 mod script;
 mod setup;
 mod spelling;
-#[doc(hidden)]
 pub mod survey;
 mod syntax;
 

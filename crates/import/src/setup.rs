@@ -98,7 +98,6 @@ pub enum Notation {
     Kubernetes(&'static str),
     Terraform,
     /// As options of `kafka-server-start`.
-    #[doc(hidden)]
     Overrides,
 }
 
@@ -159,8 +158,7 @@ struct Stored {
     listeners: Vec<Listener>,
 }
 
-/// Internal: an address that a broker gives to clients.
-#[doc(hidden)]
+/// An address that a broker gives to clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Listener {
     pub advertised: Option<u16>,
@@ -343,7 +341,6 @@ impl Settings {
         self.0.listeners.extend(settings.0.listeners);
     }
 
-    #[doc(hidden)]
     pub fn listeners(&mut self) -> &mut Vec<Listener> {
         &mut self.0.listeners
     }
@@ -354,7 +351,6 @@ impl Settings {
         }
     }
 
-    #[doc(hidden)]
     pub fn retain(&mut self, keep: impl FnMut(&Setting) -> bool) {
         self.0.list.retain(keep);
     }
@@ -411,8 +407,7 @@ impl Topic {
         self.partitions.iter().any(|partition| partition.state.is_some())
     }
 
-    /// Internal: whether it exists before any application starts.
-    #[doc(hidden)]
+    /// Whether it exists before any application starts.
     pub fn is_provided(&self) -> bool {
         let is_created = self.settings.deployment().tools.iter().any(|it| *it != Tool::Application);
         !self.partitions.is_empty() || is_created && !self.name.starts_with(UNNAMED)

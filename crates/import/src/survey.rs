@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: finds the setups among many files, drills each,
-//! and writes one report and one patch for all.
+//! Finds the setups among many files, drills each, and writes one report and one patch for all.
 
 mod baseline;
 mod compose;

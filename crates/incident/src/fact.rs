@@ -335,8 +335,7 @@ impl File {
 }
 
 impl Logs {
-    /// Internal: why the first file that wasn't read in full wasn't.
-    #[doc(hidden)]
+    /// Why the first file that wasn't read in full wasn't.
     pub fn flaw(&self, lang: highwater_words::Lang) -> Option<String> {
         self.files.iter().find_map(|file| crate::report::flaw(file, lang))
     }

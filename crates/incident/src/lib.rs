@@ -39,7 +39,6 @@ mod time;
 pub use fact::Logs;
 pub use history::Incident;
 pub use picture::Charts;
-#[doc(hidden)]
 pub use read::Quote;
 pub use read::{Reader, START_MAX, is_wanted, looks_like_log};
 pub use replay::Replay;

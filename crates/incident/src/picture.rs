@@ -155,15 +155,13 @@ impl Charts<'_> {
         Some((shown, chosen))
     }
 
-    /// Internal: the names of the partitions in the picture of this one, by their ids.
-    #[doc(hidden)]
+    /// The names of the partitions in the picture of this one, by their ids.
     pub fn names(&self, partition: &str) -> Vec<String> {
         let shown = self.shown(Some(partition)).into_iter().flat_map(|(shown, _)| shown);
         shown.map(Partition::name).collect()
     }
 
-    /// Internal: a partition's leader and ISR at an instant; `None` where the logs don't say.
-    #[doc(hidden)]
+    /// A partition's leader and ISR at an instant; `None` where the logs don't say.
     pub fn state_at(&self, partition: &str, time: Time) -> Option<(Option<u32>, Vec<u32>)> {
         let of = self.incident.partitions.iter().find(|it| it.name() == partition)?;
         let time = self.zero + (time.0 / 1_000) as Millis;

@@ -48,8 +48,7 @@ impl Reader {
         self.open.iter_mut().for_each(|source| source.push(bytes, &mut self.entries));
     }
 
-    /// Internal: notes a file or a folder that the system didn't give.
-    #[doc(hidden)]
+    /// Notes a file or a folder that the system didn't give.
     pub fn miss(&mut self, name: &str) {
         self.close();
         self.entries.open(name);

@@ -16,7 +16,6 @@ use crate::history::outages::Outage;
 use crate::history::risks::total;
 use highwater_report::{ChangeReport, FORMAT};
 use highwater_words::Lang;
-#[doc(hidden)]
 pub use notices::{NoticeReport, QuoteReport};
 use serde::Serialize;
 pub(crate) use writer::{Writer, flaw};
@@ -157,7 +156,6 @@ pub struct NodeReport {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "IncidentReport"))]
 #[non_exhaustive]
-#[doc(hidden)]
 pub struct Account {
     #[serde(flatten)]
     pub report: IncidentReport,
@@ -180,8 +178,6 @@ impl Incident {
         self.account(lang).report
     }
 
-    /// Internal, and no part of the released interface.
-    #[doc(hidden)]
     pub fn account(&self, lang: Lang) -> Account {
         let writer = Writer::new(self, lang);
         let ranked = self.ranked();

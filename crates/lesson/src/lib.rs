@@ -8,13 +8,11 @@ mod goal;
 mod markdown;
 mod problem;
 mod reader;
-#[doc(hidden)]
 pub mod sandbox;
 
 pub use check::{check, play};
 pub use choices::{Bet, bets};
 pub use goal::Goal;
-#[doc(hidden)]
 pub use markdown::Markdown;
 pub use markdown::{LESSON_MAX, parse};
 pub use problem::{Fault, Problem};

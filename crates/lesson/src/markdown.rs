@@ -20,7 +20,6 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<Fault>> {
 }
 
 /// A parsed text.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Markdown {

@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: a cluster that keeps running while a reader
-//! breaks it. Each click adds a line to its script, and the script's goals become tasks.
+//! A cluster that keeps running while a reader breaks it. Each click adds a line to its script, and
+//! the script's goals become tasks.
 
 mod faults;
 mod settings;

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: the simulated brokers on local ports, for a
-//! real program.
+//! The simulated brokers on local ports, for a real program.
 //!
 //! A [`Runner`] is one run. It stays on the thread that made it, and a process can have several.
 //! This crate writes no file that stays, and prints only through a [`Printer`].
@@ -20,7 +19,6 @@
 //!   program, which shows the results that aren't its own (`service/course/absence.rs`).
 //! - A finding names a cause only if the program's requests show it (`service/story/causes.rs`).
 //! - A script never has a shell command. `break dependency` runs the one that the user gave.
-#![doc(hidden)]
 
 mod child;
 mod circumstances;

@@ -37,7 +37,6 @@ impl Error {
     }
 
     /// Whether it only wraps another error, as `KafkaException` does, and so explains nothing.
-    #[doc(hidden)]
     pub fn is_wrapper(&self) -> bool {
         self.weight == Weight::Wrapper
     }

@@ -1,8 +1,6 @@
 //! Kafka's errors and alerts: which ones a pasted text names, and what they mean. Questions in
 //! words get a short answer, or questions to choose from.
 //!
-//! **Internal:** only Highwater's tool and page use this crate, and any release may change it.
-//!
 //! The entries are data, in `catalogue/`, whose `README.md` has their format. Their texts are not
 //! in `highwater-words`, because the page loads those at its start.
 //!
@@ -10,7 +8,6 @@
 //! let found = highwater_lookup::errors("Local: Message timed out");
 //! assert_eq!(found[0].id, "delivery-timeout");
 //! ```
-#![doc(hidden)]
 
 mod answer;
 mod candidate;
@@ -27,12 +24,9 @@ mod vocabulary;
 mod words;
 
 pub use answer::{Answer, Check, Entry, Example, Headings, Said, lookup};
-#[doc(hidden)]
 pub use answer::{Reply, ask};
-#[doc(hidden)]
 pub use chinese::language;
 pub use entry::{Client, Demonstration, Error, Retry, Written};
-#[doc(hidden)]
 pub use exception::exception;
 pub use highwater_words::Lang;
 

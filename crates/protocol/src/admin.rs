@@ -68,8 +68,7 @@ impl Admin {
         }
     }
 
-    /// Internal: how many calls have ended.
-    #[doc(hidden)]
+    /// How many calls have ended.
     pub fn finished(&self) -> u32 {
         self.finished
     }

@@ -39,10 +39,8 @@ mod zookeeper;
 
 pub use handlers::Pace;
 pub use lifecycle::BrokerState;
-#[doc(hidden)]
 pub use recovery::Recovery;
 pub(crate) use requester::Requester;
-#[doc(hidden)]
 pub use space::Space;
 pub use storage::Storage;
 pub use view::ReplicaView;

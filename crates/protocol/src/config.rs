@@ -78,8 +78,8 @@ setting! {
     Micros: number => Some(Micros(number));
     Option<Micros>: number => Some(Some(Micros(number)));
     Option<u16>: _number => None;
-    #[doc(hidden)] Option<String>: _number => None;
-    #[doc(hidden)] Vec<(ConfigKey, i64)>: _number => None;
+    Option<String>: _number => None;
+    Vec<(ConfigKey, i64)>: _number => None;
     Acks: _number => None;
     AutoOffsetReset: _number => None;
     IsolationLevel: _number => None;

@@ -103,8 +103,7 @@ impl Consumer {
         self
     }
 
-    /// Internal: gives a new member a producer for its output (R11.8).
-    #[doc(hidden)]
+    /// Gives a new member a producer for its output (R11.8).
     #[must_use]
     pub fn with_output(mut self, mut producer: Producer) -> Consumer {
         producer.network.thread = Connection::WRITER;
@@ -112,14 +111,12 @@ impl Consumer {
         self
     }
 
-    /// Internal: the producer of its output.
-    #[doc(hidden)]
+    /// The producer of its output.
     pub fn output(&self) -> Option<&Producer> {
         self.output.as_deref()
     }
 
-    /// Internal: the application takes this long for each record that it begins from now on.
-    #[doc(hidden)]
+    /// The application takes this long for each record that it begins from now on.
     pub fn set_process_time(&mut self, time: crate::Micros) {
         self.config.process_time = time;
     }

@@ -379,8 +379,7 @@ impl Controller {
         self.log.append(record, out.cause(), change);
     }
 
-    /// Internal: the session of a broker.
-    #[doc(hidden)]
+    /// The session of a broker.
     pub fn session_wait(&self, broker: NodeId) -> Option<Wait> {
         let (since, next_check) =
             (self.last_contact(broker)?, self.timers.get(Timer::Sessions as usize));
@@ -393,8 +392,7 @@ impl Controller {
         )))
     }
 
-    /// Internal: the next periodic unclean election, if a topic allows one.
-    #[doc(hidden)]
+    /// The next periodic unclean election, if a topic allows one.
     pub fn unclean_election_wait(&self, topic: TopicId) -> Option<Wait> {
         let due = self.timers.get(Timer::UncleanElection as usize);
         let timeout = Timeout::until(

@@ -25,10 +25,8 @@ macro_rules! error_codes {
 
 error_codes! {
     /// No answer carries it: an earlier error was fatal for the producer (librdkafka's `_FATAL`).
-    #[doc(hidden)]
     Fatal = -12 "FATAL",
     /// No answer carries it: a commit or an abort has timed out, and was not repeated.
-    #[doc(hidden)]
     IllegalState = -11 "ILLEGAL_STATE",
     /// No answer carries it: the application sent a record outside of a transaction.
     NoTransaction = -6 "NO_TRANSACTION",
@@ -50,30 +48,23 @@ error_codes! {
     LeaderNotAvailable = 5 "LEADER_NOT_AVAILABLE",
     NotLeaderOrFollower = 6 "NOT_LEADER_OR_FOLLOWER",
     RequestTimedOut = 7 "REQUEST_TIMED_OUT",
-    #[doc(hidden)]
     MessageTooLarge = 10 "MESSAGE_TOO_LARGE",
     StaleControllerEpoch = 11 "STALE_CONTROLLER_EPOCH",
     NetworkException = 13 "NETWORK_EXCEPTION",
     CoordinatorLoadInProgress = 14 "COORDINATOR_LOAD_IN_PROGRESS",
     CoordinatorNotAvailable = 15 "COORDINATOR_NOT_AVAILABLE",
     NotCoordinator = 16 "NOT_COORDINATOR",
-    #[doc(hidden)]
     InvalidTopicException = 17 "INVALID_TOPIC_EXCEPTION",
-    #[doc(hidden)]
     RecordListTooLarge = 18 "RECORD_LIST_TOO_LARGE",
     NotEnoughReplicas = 19 "NOT_ENOUGH_REPLICAS",
     NotEnoughReplicasAfterAppend = 20 "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
     InvalidRequiredAcks = 21 "INVALID_REQUIRED_ACKS",
     IllegalGeneration = 22 "ILLEGAL_GENERATION",
-    #[doc(hidden)]
     InconsistentGroupProtocol = 23 "INCONSISTENT_GROUP_PROTOCOL",
     UnknownMemberId = 25 "UNKNOWN_MEMBER_ID",
-    #[doc(hidden)]
     InvalidSessionTimeout = 26 "INVALID_SESSION_TIMEOUT",
     RebalanceInProgress = 27 "REBALANCE_IN_PROGRESS",
-    #[doc(hidden)]
     InvalidTimestamp = 32 "INVALID_TIMESTAMP",
-    #[doc(hidden)]
     TopicAlreadyExists = 36 "TOPIC_ALREADY_EXISTS",
     InvalidPartitions = 37 "INVALID_PARTITIONS",
     InvalidReplicationFactor = 38 "INVALID_REPLICATION_FACTOR",
@@ -81,36 +72,30 @@ error_codes! {
     InvalidConfig = 40 "INVALID_CONFIG",
     NotController = 41 "NOT_CONTROLLER",
     InvalidRequest = 42 "INVALID_REQUEST",
-    #[doc(hidden)]
     PolicyViolation = 44 "POLICY_VIOLATION",
     OutOfOrderSequenceNumber = 45 "OUT_OF_ORDER_SEQUENCE_NUMBER",
     DuplicateSequenceNumber = 46 "DUPLICATE_SEQUENCE_NUMBER",
     InvalidProducerEpoch = 47 "INVALID_PRODUCER_EPOCH",
     InvalidTxnState = 48 "INVALID_TXN_STATE",
     InvalidProducerIdMapping = 49 "INVALID_PRODUCER_ID_MAPPING",
-    #[doc(hidden)]
     InvalidTransactionTimeout = 50 "INVALID_TRANSACTION_TIMEOUT",
     ConcurrentTransactions = 51 "CONCURRENT_TRANSACTIONS",
     TransactionCoordinatorFenced = 52 "TRANSACTION_COORDINATOR_FENCED",
     OperationNotAttempted = 55 "OPERATION_NOT_ATTEMPTED",
     KafkaStorageError = 56 "KAFKA_STORAGE_ERROR",
     UnknownProducerId = 59 "UNKNOWN_PRODUCER_ID",
-    #[doc(hidden)]
     NonEmptyGroup = 68 "NON_EMPTY_GROUP",
     GroupIdNotFound = 69 "GROUP_ID_NOT_FOUND",
     FencedLeaderEpoch = 74 "FENCED_LEADER_EPOCH",
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH",
     StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH",
     OffsetNotAvailable = 78 "OFFSET_NOT_AVAILABLE",
-    #[doc(hidden)]
     MemberIdRequired = 79 "MEMBER_ID_REQUIRED",
     PreferredLeaderNotAvailable = 80 "PREFERRED_LEADER_NOT_AVAILABLE",
-    #[doc(hidden)]
     FencedInstanceId = 82 "FENCED_INSTANCE_ID",
     EligibleLeadersNotAvailable = 83 "ELIGIBLE_LEADERS_NOT_AVAILABLE",
     ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED",
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS",
-    #[doc(hidden)]
     InvalidRecord = 87 "INVALID_RECORD",
     UnstableOffsetCommit = 88 "UNSTABLE_OFFSET_COMMIT",
     ProducerFenced = 90 "PRODUCER_FENCED",
@@ -121,7 +106,6 @@ error_codes! {
     IneligibleReplica = 107 "INELIGIBLE_REPLICA",
     NewLeaderElected = 108 "NEW_LEADER_ELECTED",
     FencedMemberEpoch = 110 "FENCED_MEMBER_EPOCH",
-    #[doc(hidden)]
     UnreleasedInstanceId = 111 "UNRELEASED_INSTANCE_ID",
     StaleMemberEpoch = 113 "STALE_MEMBER_EPOCH",
 }

@@ -99,10 +99,8 @@ events! {
     /// The replica is out of reach with its log: its directory has failed (R8.10).
     ReplicaOffline { partition: PartitionId } = "replica_offline", (tag(49, partition.0, 0), 0);
     /// The replica is out of reach until a restart, but its log stays on the full disk (R8.14).
-    #[doc(hidden)]
     ReplicaStranded { partition: PartitionId } = "replica_stranded", (tag(120, partition.0, 0), 0);
     /// This broker's throttle of `rate` bytes a second began to hold `replica` back (R3.21).
-    #[doc(hidden)]
     Throttled { partition: PartitionId, replica: NodeId, rate: u64 }
         = "throttled", (tag(121, partition.0, u32::from(replica.0)), rate);
     // Roles
@@ -209,11 +207,9 @@ events! {
     /// The broker noticed that the log directory at this place of `log.dirs` has failed (R8.10).
     LogDirFailed { directory: u8 } = "log_dir_failed", (tag(48, directory.into(), 0), 0);
     /// A write found no room: the logs have reached `disk.size`, or else other files fill the disk.
-    #[doc(hidden)]
     DiskFull { directory: u8, by_logs: bool }
         = "disk_full", (tag(122, directory.into(), by_logs.into()), 0);
     /// After an unclean stop, the broker began to reread so many bytes of its logs (R8.4).
-    #[doc(hidden)]
     RecoveryStarted { bytes: u64 } = "recovery_started", (123, bytes);
     /// A log directory that the broker cannot do without has failed: the process ends at once.
     BrokerHalted = "broker_halted", (50, 0);
@@ -342,7 +338,6 @@ events! {
     /// The coordinator aborts a transaction because another producer takes over its id (R11.2).
     TransactionFenced { id: TransactionalId } = "transaction_fenced", (tag(84, id.0, 0), 0);
     /// The coordinator sends no marker to a partition, because that has no leader (R11.10).
-    #[doc(hidden)]
     MarkerSkipped { partition: PartitionId, id: TransactionalId }
         = "marker_skipped", (tag(120, partition.0, id.0.into()), 0);
 
@@ -356,11 +351,9 @@ events! {
     TransactionEnded { end: u64, ending: Ending }
         = "transaction_ended", (tag(87, ending as u16, 0), end);
     /// A call has thrown, and the producer's requests go on (R11.11).
-    #[doc(hidden)]
     TransactionCallFailed { call: BlockingCall, error: ErrorCode }
         = "transaction_call_failed", (tag(121, call as u16, error as u32), 0);
     /// The library closes a producer after a fatal error, and will open a new one (R11.14).
-    #[doc(hidden)]
     ProducerReplaced { error: ErrorCode } = "producer_replaced", (tag(122, 0, error as u32), 0);
     /// The application got an error. It has to abort or, if the error `is_fatal`, to give up.
     TransactionFailed { error: ErrorCode, is_fatal: bool }
@@ -414,7 +407,6 @@ pub enum ChangeCause {
     ConfigChange,
     DirectoryAssignment,
     /// A partition's last change, which leaves it no replicas (R6.54).
-    #[doc(hidden)]
     TopicDeleted,
 }
 

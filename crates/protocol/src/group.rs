@@ -105,7 +105,6 @@ pub enum Departure {
     /// It didn't give up its partitions in time for a rebalance.
     RebalanceTimeout,
     /// Another consumer has joined with its `group.instance.id`.
-    #[doc(hidden)]
     Replaced,
 }
 

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: Kafka's own topics, and what their records
-//! hold.
+//! Kafka's own topics, and what their records hold.
 
 use crate::group::{self, OFFSETS_TOPIC};
 use crate::transaction::{Decision, Identity, Transaction};
@@ -44,7 +43,6 @@ const COORDINATOR: NodeId = NodeId(u16::MAX);
 const SIZE: u32 = 60;
 
 /// The marker that ends a producer's transaction in one partition.
-#[doc(hidden)]
 pub fn marker(decision: Decision, of: Identity, coordinator_epoch: LeaderEpoch) -> RecordBatch {
     batch(BatchKind::Marker(decision), 1, coordinator_epoch.unsigned_abs().into(), Some(of))
 }

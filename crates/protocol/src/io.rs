@@ -63,7 +63,6 @@ pub enum Command {
     /// A transactional producer: end the transaction of the records so far.
     EndTransaction(Decision),
     /// A producer: send so many records now, each to the partition of its key.
-    #[doc(hidden)]
     ProduceByKey(u32),
 }
 
@@ -110,7 +109,6 @@ pub struct Outbox {
     pub told: Vec<FactId>,
     /// Whether the broker of this step has read the settings of its partitions anew.
     pub settings_read: bool,
-    #[doc(hidden)]
     pub summaries: Summaries,
     now: Time,
     /// The cause of what is emitted next: at first the cause of the step itself.

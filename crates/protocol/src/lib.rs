@@ -36,27 +36,22 @@ pub mod message;
 pub mod metadata;
 pub mod node;
 pub mod one_or_many;
-#[doc(hidden)]
 pub mod operations;
 pub mod order;
 pub mod partition;
 pub mod producer;
-#[doc(hidden)]
 pub mod program;
 pub mod raft;
 pub mod random;
 pub mod slab;
 pub mod time;
 pub mod timer;
-#[doc(hidden)]
 pub mod topic;
 pub mod transaction;
 pub mod types;
-#[doc(hidden)]
 pub mod wait;
 pub mod zookeeper;
 
-#[doc(hidden)]
 pub mod throttle;
 
 pub use error_code::ErrorCode;

@@ -11,7 +11,6 @@ mod segments;
 mod unified;
 mod validator;
 
-#[doc(hidden)]
 pub use contents::Contents;
 pub use leader_epoch_cache::LeaderEpochCache;
 pub use producer_state::{ProducerStates, SequenceCheck};
@@ -19,7 +18,6 @@ pub use records::Records;
 pub use segments::Retention;
 pub(crate) use segments::Segments;
 pub use unified::UnifiedLog;
-#[doc(hidden)]
 pub use validator::{BatchSummary, Defect, Summaries};
 pub(crate) use validator::{Stamp, Validator};
 

@@ -13,7 +13,6 @@ pub use broker::*;
 pub use client::*;
 pub use control::*;
 pub use group::*;
-#[doc(hidden)]
 pub use transaction::*;
 pub use zookeeper::*;
 
@@ -49,7 +48,6 @@ pub enum Channel {
     /// Broker to broker: markers, and questions to a transaction's coordinator.
     Transaction,
     /// A real program to a broker. Each of its sockets has a `thread` of its own.
-    #[doc(hidden)]
     Program,
 }
 
@@ -81,9 +79,8 @@ impl Connection {
     /// The `thread` of a producer that has transactions, or that writes a member's output.
     pub(crate) const WRITER: u16 = 2;
 
-    /// Internal: whether a request on it can still arrive after those on its successor (R11.9).
-    /// Other connections are simplified: there the old one's requests come first, or never.
-    #[doc(hidden)]
+    /// Whether a request on it can still arrive after those on its successor (R11.9). Other
+    /// connections are simplified: there the old one's requests come first, or never.
     pub fn can_be_overtaken(&self) -> bool {
         (self.channel, self.thread) == (Channel::Client, Connection::WRITER)
     }
@@ -184,7 +181,6 @@ messages! {
         ProduceRequest(ProduceRequest),
         FetchRequest(FetchRequest),
         /// A fetch with the session epoch -1: its response has every partition, in its order.
-        #[doc(hidden)]
         SessionlessFetchRequest(Box<FetchRequest>),
         ListOffsetsRequest(ListOffsetsRequest),
         OffsetsForLeaderEpochRequest(OffsetsForLeaderEpochRequest),
@@ -202,7 +198,6 @@ messages! {
         GroupRequest(Box<GroupRequest>),
         TransactionRequest(Box<TransactionRequest>),
         WriteTxnMarkersRequest(Box<ProduceRequest>),
-        #[doc(hidden)]
         Query(Box<Query>),
     }
     responses {
@@ -226,7 +221,6 @@ messages! {
         GroupResponse(Box<GroupResponse>),
         TransactionResponse(TransactionResponse),
         WriteTxnMarkersResponse(Box<ProduceResponse>),
-        #[doc(hidden)]
         QueryAnswer(Box<QueryAnswer>),
     }
 }

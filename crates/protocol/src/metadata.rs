@@ -4,11 +4,9 @@ mod alteration;
 mod settings;
 mod values;
 
-#[doc(hidden)]
 pub use alteration::{Alteration, Operation, conflict};
 pub use settings::ConfigKey;
 pub(crate) use settings::SEGMENT_BYTES_MIN;
-#[doc(hidden)]
 pub use values::{Policy, ValueKind};
 
 use crate::config::Features;
@@ -31,7 +29,6 @@ pub enum ConfigResource {
     /// Every broker (the cluster's dynamic default).
     Cluster,
     Broker(NodeId),
-    #[doc(hidden)]
     Group(crate::group::GroupId),
 }
 
@@ -232,10 +229,8 @@ pub enum MetadataRecord {
     /// A producer's batch, in a quorum that serves clients itself. No Kafka has such records.
     Batch(PartitionId, RecordBatch),
     /// A topic got its name: TopicRecord.
-    #[doc(hidden)]
     Topic(TopicId, Rc<str>),
     /// A topic was deleted, with its settings and these partitions: RemoveTopicRecord.
-    #[doc(hidden)]
     RemoveTopic(TopicId, Vec<PartitionId>),
 }
 
@@ -299,10 +294,8 @@ pub struct MetadataImage {
     /// What idempotent producers have written to each partition of a quorum that serves them.
     pub producers: Vec<ProducerStates>,
     /// By ascending id.
-    #[doc(hidden)]
     pub topics: Vec<Rc<TopicImage>>,
     /// No topic has had this id, or a higher one.
-    #[doc(hidden)]
     pub next_topic: TopicId,
 }
 

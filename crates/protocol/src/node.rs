@@ -20,7 +20,6 @@ pub enum Node {
     Producer(Box<Producer>),
     Consumer(Box<Consumer>),
     Admin(Box<Admin>),
-    #[doc(hidden)]
     Program(Box<StandIn>),
 }
 

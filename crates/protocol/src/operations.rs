@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: what an operator's tools ask about a cluster,
-//! and what they are told.
+//! What an operator's tools ask about a cluster, and what they are told.
 
 use crate::error_code::ErrorCode;
 use crate::message::{AdminRequest, ElectionType};

@@ -23,9 +23,7 @@ pub fn sort_by<T>(list: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     arrange(len, &mut Elements { list, compare });
 }
 
-/// Internal: each element once, ascending. Collecting a `BTreeSet` would bring in a sort of its
-/// own.
-#[doc(hidden)]
+/// Each element once, ascending. Collecting a `BTreeSet` would bring in a sort of its own.
 pub fn distinct<T: Ord>(elements: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut list = Vec::from_iter(elements);
     sort(&mut list);

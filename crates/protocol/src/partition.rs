@@ -66,7 +66,6 @@ pub struct TopicSettings {
     pub flush_interval: Micros,
     /// `None` if the broker doesn't keep track of segments.
     pub retention: Option<Retention>,
-    #[doc(hidden)]
     pub max_message_bytes: u64,
 }
 

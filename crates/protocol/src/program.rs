@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: what a real program asks of brokers, beyond
-//! what the modelled clients do, and the node that stands for the program.
+//! What a real program asks of brokers, beyond what the modelled clients do, and the node that
+//! stands for the program.
 //!
 //! The bytes of records, subscriptions and assignments stay outside. Brokers only get their names.
 

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: the settings of replication throttles (KIP-73;
-//! R3.21, R3.23).
+//! The settings of replication throttles (KIP-73; R3.21, R3.23).
 
 use crate::error_code::ErrorCode;
 use crate::metadata::{ConfigKey, ConfigResource, MetadataImage, MetadataRecord};

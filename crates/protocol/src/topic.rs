@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: topics in the controller's metadata, and the
-//! requests that create, grow and delete them (R6.53 to R6.55).
+//! Topics in the controller's metadata, and the requests that create, grow and delete them (R6.53
+//! to R6.55).
 
 use crate::message::Assignment;
 use crate::metadata::{ConfigKey, ConfigResource, MetadataImage};
@@ -51,7 +51,6 @@ pub enum TopicKey {
     Id(TopicId),
 }
 
-#[doc(hidden)]
 impl MetadataImage {
     pub fn topic(&self, id: TopicId) -> Option<&TopicImage> {
         Some(&self.topics[self.place_of(id).ok()?])
@@ -79,7 +78,6 @@ impl MetadataImage {
     }
 
     /// How many more partitions stay within [`PARTITIONS_MAX`]. Internal topics take room too.
-    #[doc(hidden)]
     pub fn room(&self) -> usize {
         PARTITIONS_MAX.saturating_sub(self.topics.iter().map(|topic| topic.partitions.len()).sum())
     }

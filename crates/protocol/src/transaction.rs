@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: a transactional id as its coordinator knows it
-//! (classes `TransactionCoordinator`, `TransactionMetadata`; R11.1 to R11.3).
+//! A transactional id as its coordinator knows it (classes `TransactionCoordinator`,
+//! `TransactionMetadata`; R11.1 to R11.3).
 //!
 //! `broker/transactions.rs` writes each new state, and `broker/markers.rs` sends the markers. The
 //! producer's side is in `producer/transactions.rs`.
@@ -100,7 +100,6 @@ pub enum Ending {
 
 /// A call in which the application waits for a coordinator.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub enum BlockingCall {
     Init,
     SendOffsets,
@@ -164,7 +163,6 @@ impl Transaction {
     }
 
     /// When its latest transaction began; `None` if there was none since InitProducerId.
-    #[doc(hidden)]
     pub fn start(&self) -> Option<Time> {
         (self.state != TransactionState::Empty).then_some(self.started)
     }

@@ -125,7 +125,6 @@ impl BatchKind {
 }
 
 /// Bytes of a batch's header.
-#[doc(hidden)]
 pub const BATCH_OVERHEAD: u32 = 61;
 
 /// A run of records that continue each other: one batch, or several batches of the same producer
@@ -151,9 +150,8 @@ pub struct RecordBatch {
     pub producer_epoch: i16,
     pub producer_id: ProducerId,
     pub kind: BatchKind,
-    /// Internal: these records belong to the same batch as those before them. With keys, the values
-    /// of a batch have gaps, so it consists of several runs.
-    #[doc(hidden)]
+    /// These records belong to the same batch as those before them. With keys, the values of a
+    /// batch have gaps, so it consists of several runs.
     pub continues_batch: bool,
 }
 

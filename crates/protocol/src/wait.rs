@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: what a node waits for.
+//! What a node waits for.
 //!
 //! Each state machine answers from its present state, with the conditions by which it decides. No
 //! question changes a node. `sim` answers for links and for processes that don't run, and joins the

@@ -304,8 +304,7 @@ impl ZooKeeper {
         }
     }
 
-    /// Internal: the session that keeps a broker registered, or makes it the controller.
-    #[doc(hidden)]
+    /// The session that keeps a broker registered, or makes it the controller.
     pub fn session_wait(&self, broker: NodeId) -> Option<Wait> {
         let own = self
             .sessions()

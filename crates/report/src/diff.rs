@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: the JSON of two runs side by side, and of a
-//! sweep. `docs/reference/before-after-json.md` is its manual.
+//! The JSON of two runs side by side, and of a sweep. `docs/reference/before-after-json.md` is its
+//! manual.
 
 use crate::FORMAT;
 use highwater_explain::causes::Kind;

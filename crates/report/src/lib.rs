@@ -21,18 +21,15 @@ mod clients;
 mod cluster;
 mod comparison;
 mod diagnostic;
-#[doc(hidden)]
 pub mod diff;
 pub mod expect;
 mod facts;
 mod groups;
 pub mod guarantee;
 pub mod metrics;
-#[doc(hidden)]
 pub mod program;
 mod records;
 pub mod reference;
-#[doc(hidden)]
 pub mod service;
 mod transactions;
 mod verdict;
@@ -41,7 +38,6 @@ mod words;
 mod zookeeper;
 
 pub use advice::{AdviceReport, ChangedSettingReport, HarmReport, PriceReport, TrialReport};
-#[doc(hidden)]
 pub use causes::{CauseReport, CauseSettingReport, PieceReport, SeedsReport};
 pub use comparison::{ComparisonReport, SchemeReport};
 pub use diagnostic::{Collection, DiagnosticReport, PresetReport, SourceReport};
@@ -59,7 +55,6 @@ pub use verdict::{
     DivergenceReport, OutagesReport, PartReport, PartitionOutagesReport, PartsReport, RiskReport,
     UnfinishedReport,
 };
-#[doc(hidden)]
 pub use why::FullWhyReport;
 pub use why::{
     ExplanationKind, ExplanationReport, LinkReport, ReasonReport, SettingReport, WhyReport,

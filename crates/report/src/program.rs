@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface but as JSON: the result of `highwater cluster`.
+//! The result of `highwater cluster`.
 
 use crate::{ActionReport, ElectionReport, ExpectReport, FORMAT, changes, expect, records};
 use highwater_protocol::PartitionId;

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface but as JSON: the result of `highwater test`.
+//! The result of `highwater test`.
 
 use crate::program::ProgramResult;
 use serde::Serialize;

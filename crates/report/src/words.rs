@@ -96,31 +96,18 @@ pub enum HarmWord {
     WrittenAgain,
     Behind,
     Aborted,
-    #[doc(hidden)]
     Throttled,
-    #[doc(hidden)]
     Diverged,
-    #[doc(hidden)]
     Missed,
-    #[doc(hidden)]
     NeverRead,
-    #[doc(hidden)]
     MemberFailed,
-    #[doc(hidden)]
     ProducerFailed,
-    #[doc(hidden)]
     ProcessedOutOfOrder,
-    #[doc(hidden)]
     ReadAborted,
-    #[doc(hidden)]
     OffsetWentBack,
-    #[doc(hidden)]
     OffsetBeyondEnd,
-    #[doc(hidden)]
     ReadAndGone,
-    #[doc(hidden)]
     ProcessedAndGone,
-    #[doc(hidden)]
     Unfinished,
 }
 

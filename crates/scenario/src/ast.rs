@@ -7,7 +7,6 @@ mod timing;
 
 pub use era::{Era, Release};
 pub use expect::{Answer, Ask, Comparison, Expect, Expected, Measure};
-#[doc(hidden)]
 pub use timing::Timed;
 
 use crate::literal::{Duration, Rate};
@@ -167,16 +166,12 @@ pub enum NodeRef {
     All,
     /// `rack a`, `racks a,b`: the brokers and controllers with that `broker.rack`.
     Racks(Vec<Spanned<String>>),
-    #[doc(hidden)]
     Program(String),
     /// `leader of orders/0`.
-    #[doc(hidden)]
     Leader(Spanned<TopicRef>),
     /// `coordinator of group billing`.
-    #[doc(hidden)]
     Coordinator(Spanned<String>),
     /// `all brokers`.
-    #[doc(hidden)]
     AllBrokers,
 }
 
@@ -268,10 +263,8 @@ pub enum Statement {
     /// `ask "..." answer at 4s`.
     Ask(Ask),
     /// `program app`: the name of a real program.
-    #[doc(hidden)]
     Program(Spanned<String>),
     /// `at 15s note "Look at broker 1."`: the author's words, which change no run.
-    #[doc(hidden)]
     Note { time: Spanned<Duration>, text: Spanned<String> },
 }
 
@@ -298,7 +291,6 @@ highwater_words::words! {
 pub enum ConfigTarget {
     Topic(Spanned<String>),
     Cluster,
-    #[doc(hidden)]
     Brokers(Spanned<NodeRef>),
 }
 
@@ -371,23 +363,18 @@ pub enum Action {
     /// `truncate orders/0 to 5 on broker 2`.
     Truncate { partition: Spanned<TopicRef>, to: Spanned<u64>, node: Spanned<NodeRef> },
     /// `fill disk of broker 2`, `free log dir d1 of broker 2`.
-    #[doc(hidden)]
     Space { fills: bool, dir: Option<Spanned<String>>, node: Spanned<NodeRef> },
     /// `delete topic orders`.
-    #[doc(hidden)]
     DeleteTopic(Spanned<String>),
     /// `grow topic orders to 6`.
-    #[doc(hidden)]
     GrowTopic { topic: Spanned<String>, count: Spanned<u64> },
     /// `reassign orders/0 [4,5] throttle=1MB/s`.
-    #[doc(hidden)]
     ThrottledMove {
         partition: Spanned<TopicRef>,
         replicas: Vec<Spanned<u16>>,
         settings: Vec<Setting>,
     },
     /// What only a real program has: `evict program app`, `hold produce`, `after commit ...`.
-    #[doc(hidden)]
     Program {
         action: Spanned<ProgramAction>,
         name: Option<Spanned<String>>,
@@ -395,12 +382,9 @@ pub enum Action {
         then: Option<Box<Action>>,
     },
     /// `restart broker 2`, `restart consumer audit`.
-    #[doc(hidden)]
     Restart { node: Spanned<NodeRef>, settings: Vec<Setting> },
     /// `slow consumer audit process.time=2s`.
-    #[doc(hidden)]
     SlowConsumer { node: Spanned<NodeRef>, settings: Vec<Setting> },
     /// Another action with `until` or `every`; see [`Action::bare`].
-    #[doc(hidden)]
     Timed(Box<Timed>),
 }

@@ -14,7 +14,6 @@ use std::any::Any;
 use std::fmt;
 
 pub use highwater_words::{Lang, Thing, Wanted};
-#[doc(hidden)]
 pub use hint::Hint;
 pub(crate) use meant::usual_words;
 
@@ -159,30 +158,19 @@ problems! {
     TooLong { found: String }: "E0207", t.too_long(found);
     IdTooLarge { found: String }: "E0203", t.id_too_large(found);
     ForDoesNotGo { word: String }: "E0209", t.for_does_not_go(word);
-    #[doc(hidden)]
     ClauseDoesNotGo { word: String, clause: String }: "E0209", t.clause_does_not_go(word, clause);
-    #[doc(hidden)]
     Rephrase { found: String, meant: String }: "E0204", t.rephrase(found);
-    #[doc(hidden)]
     OtherWords { word: String, hint: Hint }: "E0205", t.unknown_action(word);
-    #[doc(hidden)]
     NotModelled { hint: Hint }: "E0210", t.not_modelled(hint);
-    #[doc(hidden)]
     RoleOfWhat { found: String }: "E0203", t.role_of_what(found);
-    #[doc(hidden)]
     EndsBeforeStart { start: String }: "E0211", t.ends_before_start(start);
-    #[doc(hidden)]
     RoundsOverlap { length: String }: "E0211", t.rounds_overlap(length);
-    #[doc(hidden)]
     AfterNote: "E0204", t.after_note;
-    #[doc(hidden)]
     EmptyNote: "E0202", t.empty_note;
-    #[doc(hidden)]
     LongNote { length: usize, limit: usize }: "E0212", t.long_note(length, limit);
     // Names
     UnknownName { thing: Thing, name: String, suggestion: Option<String> }:
         "E0301", t.unknown_name(thing, name);
-    #[doc(hidden)]
     NearTopic { thing: Thing, name: String, suggestion: Option<String> }:
         "W0301", t.unknown_name(thing, name);
     UnknownRack { name: String, known: String, suggestion: Option<String> }:
@@ -191,7 +179,6 @@ problems! {
     DuplicateName { thing: Thing, name: String, line: u32 }:
         "E0302", t.duplicate_name(thing, name, line);
     DuplicateStatement { word: String, line: u32 }: "E0303", t.duplicate_statement(word, line);
-    #[doc(hidden)]
     SecondNote { line: u32 }: "E0303", t.second_note(line);
     IllegalName { thing: Thing, name: String }: "E0304", t.illegal_name(name, thing);
     NoSuchPartition { topic: String, partition: u64, last: u16 }:
@@ -203,15 +190,10 @@ problems! {
     NoTopicYet: "E0306", t.no_topic_yet;
     NotPossibleFor { verb: String, thing: Thing }: "E0307", t.not_possible_for(verb, thing);
     RackWithoutBrokers { verb: String }: "E0307", t.rack_without_brokers(verb);
-    #[doc(hidden)]
     RoleNeedsTime: "E0307", t.role_needs_time;
-    #[doc(hidden)]
     UnevenLogDirs: "E0307", t.uneven_log_dirs;
-    #[doc(hidden)]
     SlowNeedsGroup { name: String }: "E0307", t.slow_needs_group(name);
-    #[doc(hidden)]
     NoTimeToMultiply { name: String }: "E0307", t.no_time_to_multiply(name);
-    #[doc(hidden)]
     TooManyRounds { count: u64, limit: u64, every: String }:
         "E0309", t.too_many_rounds(count, limit);
     SelfLink: "E0308", t.self_link;
@@ -227,12 +209,9 @@ problems! {
     BadValue { key: String, value: String, kind: Kind }: "E0403", t.bad_value(key, kind, value);
     DuplicateKey { key: String }: "E0404", t.duplicate_key(key);
     NotDynamic { key: String }: "E0405", t.not_dynamic(key);
-    #[doc(hidden)]
     NotPerBroker { key: String }: "E0405", t.not_per_broker(key);
-    #[doc(hidden)]
     UnusedValue { key: String, value: String, kind: Kind }:
         "W0407", t.unused_value(key, kind, value);
-    #[doc(hidden)]
     HalfThrottle { key: String, missing: &'static str }: "W0407", t.half_throttle(key, missing);
     RemovedKey { key: String, until: &'static str }: "E0406", t.removed_key(key, until);
     IgnoredKey { key: String }: "W0407", t.ignored_key(key);
@@ -283,7 +262,6 @@ problems! {
         "W0526", t.no_transactions_topic(replication_factor, brokers);
     TransactionsNeedIdempotence: "W0527", t.transactions_need_idempotence;
     NeedsTransactions { what: String }: "W0528", t.needs_transactions(what);
-    #[doc(hidden)]
     LibraryLacks { library: String, key: String }: "W0528", t.library_lacks(library, key);
     FollowsInput { what: String }: "E0529", t.follows_input(what);
     BadInput: "E0529", t.bad_input;
@@ -292,13 +270,9 @@ problems! {
     SessionTooShort { least: u64 }: "W0525", t.session_too_short(least);
     HeartbeatBeyondSession: "W0525", t.heartbeat_beyond_session;
     SetByBrokers { key: String }: "W0525", t.set_by_brokers(key);
-    #[doc(hidden)]
     ProgramDoesNotRun { name: String }: "W0530", t.program_does_not_run(name);
-    #[doc(hidden)]
     NoGrowth { topic: String, count: u64 }: "E0540", t.no_growth(topic, count);
-    #[doc(hidden)]
     InternalTopicStays { topic: String }: "E0540", t.internal_topic_stays(topic);
-    #[doc(hidden)]
     TopicsStayWithZooKeeper: "E0540", t.topics_stay_with_zookeeper;
     // Versions
     LanguageVersion { found: u64 }: "E0601", t.language_version(found);
@@ -316,11 +290,8 @@ problems! {
     WrongComparison: "E0707", t.wrong_comparison;
     CheckedAfterEnd { time: String, end: String }: "E0708", t.checked_after_end(time, end);
     UnknownError { name: String, suggestion: Option<String> }: "E0709", t.unknown_error(name);
-    #[doc(hidden)]
     NotSeenOfProgram { words: String }: "E0710", t.not_seen_of_program(words);
-    #[doc(hidden)]
     OnlyOfScript { words: String }: "W0710", t.only_of_script(words);
-    #[doc(hidden)]
     CountsScriptToo { name: String }: "W0711", t.counts_script_too(name);
 }
 

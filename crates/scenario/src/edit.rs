@@ -2,7 +2,6 @@
 
 mod along;
 mod control;
-#[doc(hidden)]
 pub mod figure;
 mod repair;
 mod replacement;
@@ -10,20 +9,16 @@ mod settings;
 mod timing;
 
 pub use along::moved_along;
-#[doc(hidden)]
 pub use control::{Build, Owner};
 pub use control::{Change, Control, Refusal, Source};
-#[doc(hidden)]
 pub use repair::repaired;
 pub use replacement::{Replacement, replace};
-#[doc(hidden)]
 pub use settings::set_throttles;
 pub use settings::{
     add_broker, add_rack, add_replica, drop_unclean_elections, restart_in_sync, set_controllers,
     set_end, set_feature, set_on, set_on_cluster, set_on_consumer, set_on_producer, set_on_topic,
     set_replica_lag, unset_on_producer,
 };
-#[doc(hidden)]
 pub use timing::set_every;
 pub use timing::{set_length, set_time, set_verb};
 

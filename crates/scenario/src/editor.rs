@@ -9,7 +9,6 @@ mod reference;
 pub use complete::{Completion, CompletionKind, complete};
 pub use highlight::{TokenClass, highlight};
 pub use hover::{Hover, explain, hover};
-#[doc(hidden)]
 pub use reference::reference;
 
 use crate::ast::Script;

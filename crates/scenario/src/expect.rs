@@ -36,7 +36,6 @@ pub enum Observed {
     /// Kafka's errors, ascending by number.
     Errors(Vec<ErrorCode>),
     /// The producer has `acks=all`.
-    #[doc(hidden)]
     All,
 }
 
@@ -88,8 +87,7 @@ pub fn holds(expectation: &Expectation, run: &Run, outcome: &Outcome) -> bool {
     compare(&observed, expectation.comparison, &expectation.value)
 }
 
-/// Internal: the fact that gave an expectation's measure its value, whether or not it holds.
-#[doc(hidden)]
+/// The fact that gave an expectation's measure its value, whether or not it holds.
 pub fn decisive(
     expectation: &Expectation,
     run: &Run,

@@ -5,7 +5,6 @@
 mod foreign;
 mod value;
 
-#[doc(hidden)]
 pub use foreign::consequence;
 pub(crate) use foreign::{Occasion, last_release_with};
 pub use foreign::{Unsimulated, is_known_to_kafka, known_to_kafka, of_librdkafka, removed_until};
@@ -106,10 +105,8 @@ pub enum Kind {
     /// A limit of this kind, or `-1` for none.
     OrNone(&'static Kind),
     /// Bytes a second as Kafka writes them, or with a unit: `1MB/s`.
-    #[doc(hidden)]
     Throttle,
     /// Throttled replicas: `*`, or partitions with brokers as in `0:1,0:2`.
-    #[doc(hidden)]
     Throttled,
 }
 

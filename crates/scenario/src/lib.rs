@@ -35,26 +35,21 @@ mod lower;
 #[cfg(test)]
 mod manual;
 mod names;
-#[doc(hidden)]
 pub mod notes;
 mod parse;
 pub mod presets;
 mod print;
 mod properties;
-#[doc(hidden)]
 pub mod secrets;
 pub mod span;
 pub mod text;
 pub mod title;
-#[doc(hidden)]
 pub mod vary;
-#[doc(hidden)]
 pub mod wall;
 
 pub use ast::Script;
 pub use diagnostic::{Diagnostic, Lang, Severity, has_errors};
 pub use lower::{Expectation, Plan, Question, Subject};
-#[doc(hidden)]
 pub use lower::{PARTITIONS_MAX, is_legal_topic, replaces_zookeeper};
 pub use names::Names;
 pub use parse::{is_fence, nearest, parse};
@@ -99,9 +94,8 @@ pub fn compile_at(text: &str, first_line: u32) -> Compiled {
     compile_as(text, first_line, None)
 }
 
-/// Internal: the same for a run that a real program connects to. A script that names no program
-/// gets one, and its `run` line doesn't count.
-#[doc(hidden)]
+/// The same for a run that a real program connects to. A script that names no program gets one, and
+/// its `run` line doesn't count.
 pub fn compile_live(text: &str) -> Compiled {
     compile_live_at(text, Time::ZERO)
 }

@@ -68,14 +68,12 @@ impl Library {
         self.pairs("needs").all(|(own, name)| own != kip || is_met(name))
     }
 
-    /// Internal: whether the library has nothing for a setting, or doesn't implement a KIP.
-    #[doc(hidden)]
+    /// Whether the library has nothing for a setting, or doesn't implement a KIP.
     pub fn lacks(self, feature: &str) -> bool {
         self.words("lacks").any(|word| word == feature)
     }
 
-    /// Internal: whether a subject was compared with the real library.
-    #[doc(hidden)]
+    /// Whether a subject was compared with the real library.
     pub fn is_checked(self, subject: &str) -> bool {
         self.words("checked").any(|word| word == subject)
     }
@@ -135,8 +133,7 @@ impl Library {
         setting
     }
 
-    /// Internal: its own name for one of Kafka's settings.
-    #[doc(hidden)]
+    /// Its own name for one of Kafka's settings.
     pub fn name_of(self, key: &'static str) -> &'static str {
         self.names().find(|(_, kafkas)| *kafkas == key).map_or(key, |(own, _)| own)
     }

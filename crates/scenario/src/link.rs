@@ -9,7 +9,6 @@
 //! Every function that makes a link, or a part of one, masks the passwords in its text.
 
 mod deflate;
-#[doc(hidden)]
 pub mod picture;
 mod repair;
 mod view;
@@ -35,10 +34,8 @@ pub fn public() -> Option<&'static str> {
     Some(PLAYGROUND).filter(|address| !address.contains("127.0.0.1"))
 }
 
-/// Internal: in a link's `charts`, these ask for the receiver's screen, and for the editor.
-#[doc(hidden)]
+/// In a link's `charts`, these ask for the receiver's screen, and for the editor.
 pub const SHARED: &str = "shared";
-#[doc(hidden)]
 pub const EDITOR: &str = "editor";
 
 /// Longest script that a link may hold, in bytes.
@@ -151,25 +148,21 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
     Ok(Link { text, view: View::parse(view) })
 }
 
-/// Internal: the part of a link that holds the script of an earlier run, to compare with.
-#[doc(hidden)]
+/// The part of a link that holds the script of an earlier run, to compare with.
 pub fn encode_before(text: &str) -> String {
     format!("&b={}", pack(&print_compact(&parse(&mask(text)).0)))
 }
 
-/// Internal: that script, if the link has such a part.
-#[doc(hidden)]
+/// That script, if the link has such a part.
 pub fn decode_before(link: &str) -> Option<Result<String, LinkError>> {
     Some(packed_part(link, "b=")?.map(|text| print(&parse(&text).0)))
 }
 
-/// Internal: the part of a link with the axes of a sweep, each written as for `highwater sweep`.
-#[doc(hidden)]
+/// The part of a link with the axes of a sweep, each written as for `highwater sweep`.
 pub fn encode_sweep(axes: &[String]) -> String {
     format!("&s={}", pack(&mask(&axes.join("\n"))))
 }
 
-#[doc(hidden)]
 pub fn decode_sweep(link: &str) -> Option<Vec<String>> {
     Some(packed_part(link, "s=")?.ok()?.lines().map(str::to_owned).collect())
 }

@@ -10,7 +10,6 @@ highwater_words::words! {
         Second = "s",
         Minute = "m",
         Hour = "h",
-        #[doc(hidden)]
         Day = "d",
     }
 }
@@ -203,8 +202,7 @@ pub fn parse_size(text: &str) -> Option<u64> {
     exact.then(|| u64::try_from(product / u128::from(scale)).ok())?
 }
 
-/// Internal: a size as a script writes it, in the largest unit that is exact.
-#[doc(hidden)]
+/// A size as a script writes it, in the largest unit that is exact.
 pub fn written_size(bytes: u64) -> String {
     let units = [(1_000_000_000, "GB"), (1_000_000, "MB"), (1 << 20, "MiB"), (1_000, "kB")];
     let exact = units.into_iter().find(|(unit, _)| bytes > 0 && bytes.is_multiple_of(*unit));

@@ -144,8 +144,7 @@ impl<'a> Names<'a> {
         aimed.reworded(words, &self.node(Aimed::PLACEHOLDER), |role| self.role(role))
     }
 
-    /// Internal: a role as the script writes it.
-    #[doc(hidden)]
+    /// A role as the script writes it.
     pub fn role(&self, role: &Role) -> String {
         match role {
             Role::Leader { topic, partition } => {

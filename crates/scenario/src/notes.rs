@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: what an author says at instants of a run.
+//! What an author says at instants of a run.
 
 use crate::ast::{Line, Statement};
 use crate::edit::{insert_action, remove_line};

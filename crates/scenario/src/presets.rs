@@ -2,7 +2,6 @@
 
 mod comments;
 mod fingerprint;
-#[doc(hidden)]
 pub mod menu;
 pub mod search;
 mod sources;
@@ -14,7 +13,6 @@ use highwater_words::{Lang, Text};
 pub use highwater_words::Group;
 
 pub use fingerprint::fingerprint;
-#[doc(hidden)]
 pub use search::search;
 pub use sources::source_url;
 
@@ -80,8 +78,7 @@ pub fn all() -> &'static [Preset] {
     PRESETS
 }
 
-/// Internal: where `highwater site` puts a page of `examples` or `errors`, without `.html`.
-#[doc(hidden)]
+/// Where `highwater site` puts a page of `examples` or `errors`, without `.html`.
 pub fn site_path(section: &str, id: &str, lang: Lang) -> String {
     match lang {
         Lang::En => format!("{section}/{id}"),

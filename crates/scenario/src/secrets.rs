@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: finds passwords and keys, and masks them in
-//! what is stored, linked or quoted. A run always takes the text as it was written.
+//! Finds passwords and keys, and masks them in what is stored, linked or quoted. A run always takes
+//! the text as it was written.
 
 mod jaas;
 mod pasted;

@@ -7,7 +7,6 @@ use crate::{edit, eras, notes, parse, print};
 use highwater_protocol::order;
 use highwater_words::Lang;
 
-#[doc(hidden)]
 pub const TITLE_MAX: usize = 60;
 
 /// The title of a script by its text alone. A changed example keeps the example's title.
@@ -18,9 +17,8 @@ pub fn of(text: &str, lang: Lang) -> String {
     }
 }
 
-/// Internal: the same for a reader who hasn't seen the example. An example's title can state its
-/// result, so that of a changed one says so. Notes are no change.
-#[doc(hidden)]
+/// The same for a reader who hasn't seen the example. An example's title can state its result, so
+/// that of a changed one says so. Notes are no change.
 pub fn for_others(text: &str, lang: Lang) -> String {
     let text = notes::removed(text);
     let is_crash = |(_, statement): (&Line, &Statement)| match statement {
@@ -44,8 +42,7 @@ pub fn for_others(text: &str, lang: Lang) -> String {
     }
 }
 
-/// Internal: whether a text is an example in the example's own release, and so has its result.
-#[doc(hidden)]
+/// Whether a text is an example in the example's own release, and so has its result.
 pub fn is_example_as_published(text: &str) -> bool {
     let release = |text: &str| eras::release(&parse(text).0);
     preset_of(text).is_some_and(|example| release(example.script()) == release(text))
@@ -73,9 +70,8 @@ fn is_prose(line: &Line) -> bool {
     line.content == Content::Blank && line.comment.as_ref().is_some_and(has_words)
 }
 
-/// Internal: the heading of a text, if that is a whole title: a short comment that doesn't go on in
-/// the next line, and isn't an example's.
-#[doc(hidden)]
+/// The heading of a text, if that is a whole title: a short comment that doesn't go on in the next
+/// line, and isn't an example's.
 pub fn own(text: &str) -> Option<String> {
     let lines = parse(text).0.lines;
     let at = heading_at(&lines)?;
@@ -84,9 +80,8 @@ pub fn own(text: &str) -> Option<String> {
     heading(text).filter(|_| is_whole && example_changed(text).is_none())
 }
 
-/// Internal: the text with this title, or without one if it is empty. Only a whole title is
-/// replaced. Any other comment stays, below the new title.
-#[doc(hidden)]
+/// The text with this title, or without one if it is empty. Only a whole title is replaced. Any
+/// other comment stays, below the new title.
 pub fn set(text: &str, title: &str) -> String {
     let (lines, title) = (parse(text).0.lines, notes::plain(title));
     match heading_at(&lines).filter(|_| own(text).is_some()).map(|at| &lines[at]) {
@@ -163,8 +158,7 @@ pub fn example_changed(text: &str) -> Option<&'static Preset> {
     })
 }
 
-/// Internal: the example that had this script in an earlier release.
-#[doc(hidden)]
+/// The example that had this script in an earlier release.
 pub fn earlier_example(text: &str) -> Option<&'static Preset> {
     let own = Some(fingerprint(text));
     // Where only the release has changed, it is still today's example.

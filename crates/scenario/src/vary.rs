@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: one script with all values of one or two
-//! settings, or with all lengths of a fault.
+//! One script with all values of one or two settings, or with all lengths of a fault.
 
 mod target;
 mod values;

@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: the wall clock of a script that replays an
-//! incident. Comments such as `# clock: 5s = 03:10:12.004` tie it to the run's time.
+//! The wall clock of a script that replays an incident. Comments such as
+//! `# clock: 5s = 03:10:12.004` tie it to the run's time.
 
 use crate::literal::Duration;
 use highwater_protocol::Time;

@@ -14,7 +14,6 @@ pub enum Weather {
     Stormy,
     /// Either of these, with the limits that production has. Stored searches name their scripts by
     /// number, so new kinds of failure go here.
-    #[doc(hidden)]
     Harsh,
 }
 

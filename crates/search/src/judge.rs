@@ -21,8 +21,7 @@ pub enum Harm {
     Skipped(u64),
     /// The number of records that hang in a transaction, or have the wrong marker.
     Misdecided(u64),
-    /// Internal: another grave harm of the ledger's, and its amount.
-    #[doc(hidden)]
+    /// Another grave harm of the ledger's, and its amount.
     Grave(Kind, u64),
 }
 

@@ -209,7 +209,6 @@ impl Search {
 
     /// Whether the script has consumer groups or transactions, so that a loss doesn't end the
     /// search.
-    #[doc(hidden)]
     pub fn goes_on_after_loss(&self) -> bool {
         let Space::Script { script, .. } = &self.space else { return false };
         self.looks_for_skips()

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: what comes into a run from a real program.
+//! What comes into a run from a real program.
 //!
 //! A run is a function of its schedule and its journal. The journal has no payloads, and grows
 //! while the run goes on. With another fault the program would have sent other requests, so no
@@ -124,7 +124,6 @@ impl World {
     }
 }
 
-#[doc(hidden)]
 impl Run {
     /// The entries that aren't forgotten.
     pub fn journal(&self) -> &[Entry] {

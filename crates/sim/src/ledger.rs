@@ -11,9 +11,7 @@ mod availability;
 mod candidates;
 mod deletions;
 mod groups;
-#[doc(hidden)]
 pub mod harms;
-#[doc(hidden)]
 pub mod health;
 mod latency;
 mod locations;
@@ -42,12 +40,10 @@ pub(crate) use notes::{Notes, Removal};
 pub use outages::{Outages, UsualWait, clipped};
 pub use output::OutputLedger;
 pub(crate) use program::ProgramNotes;
-#[doc(hidden)]
 pub use program::{Fate, ProgramLedger, Receipt};
 pub(crate) use readings::Readings;
 pub use readings::{Move, Start};
 pub use reads::ConsumerLedger;
-#[doc(hidden)]
 pub use reads::polling;
 pub(crate) use sums::{Answers, outcome};
 pub use transactions::TransactionFate;
@@ -75,8 +71,7 @@ pub struct Ledger {
     pub partitions: Vec<Availability>,
     /// By group id. The entries of their members in `consumers` are empty.
     pub groups: Vec<GroupLedger>,
-    /// Internal: empty unless a real program has connected.
-    #[doc(hidden)]
+    /// Empty unless a real program has connected.
     pub program: ProgramLedger,
 }
 
@@ -347,8 +342,7 @@ impl Sources<'_> {
 }
 
 impl Ledger {
-    /// Internal: the records of each producer, and after them those of a real program.
-    #[doc(hidden)]
+    /// The records of each producer, and after them those of a real program.
     pub fn writers(&self) -> impl Iterator<Item = &[RecordRun]> {
         self.producers.iter().map(|own| &own.runs[..]).chain([&self.program.runs[..]])
     }

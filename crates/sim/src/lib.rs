@@ -22,7 +22,6 @@
 
 pub mod checks;
 mod deprecated;
-#[doc(hidden)]
 pub mod journal;
 pub mod ledger;
 pub mod outcome;
@@ -31,12 +30,10 @@ mod recording;
 mod replay;
 pub mod run;
 pub mod schedule;
-#[doc(hidden)]
 pub mod waits;
 mod world;
 
 pub use recording::{course, history, series, trace};
-#[doc(hidden)]
 pub use replay::probe;
 pub use replay::{mail, travel};
 pub use run::divergence;

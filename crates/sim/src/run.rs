@@ -1,6 +1,5 @@
 //! A run: the world, its recorder, and the way back to any instant.
 
-#[doc(hidden)]
 pub mod checkpoints;
 pub mod divergence;
 mod memory;
@@ -147,8 +146,7 @@ impl Run {
         run
     }
 
-    /// Internal: for a run whose past nobody is going to replay.
-    #[doc(hidden)]
+    /// For a run whose past nobody is going to replay.
     #[must_use]
     pub fn without_snapshots(self) -> Run {
         Run { snapshots: None, ..self }
@@ -403,8 +401,7 @@ impl Run {
         self.boxed_ledger(ledger::Detail::All).await
     }
 
-    /// Internal: a ledger that may leave out ordinary records. It shows the same harms.
-    #[doc(hidden)]
+    /// A ledger that may leave out ordinary records. It shows the same harms.
     pub async fn ledger_of_harms(&self) -> Ledger {
         self.boxed_ledger(ledger::Detail::Unusual).await
     }
@@ -428,8 +425,7 @@ impl Run {
         own.map(|removal| (removal.partition, &removal.batch))
     }
 
-    /// Internal: the batches that retention has deleted.
-    #[doc(hidden)]
+    /// The batches that retention has deleted.
     pub fn expired(&self) -> &[(PartitionId, RecordBatch)] {
         &self.recorder.readings.expired
     }

@@ -13,12 +13,9 @@ mod slowness;
 pub use action::{Action, ActionKind, ActionTarget, Client, ClientVerb};
 pub use combined::CombinedNode;
 pub use groups::Groups;
-#[doc(hidden)]
 pub use program::{ProgramAction, ProgramSpec, Properties, RequestKind, Traffic, Values};
 pub use rack::Rack;
-#[doc(hidden)]
 pub use repeat::Repeat;
-#[doc(hidden)]
 pub use role::{Aimed, Holder, Role};
 
 use highwater_protocol::admin::AdminConfig;
@@ -86,9 +83,7 @@ impl Schedule {
             .chain(self.program().into_iter().flat_map(|it| &it.topics))
     }
 
-    /// Internal: the most bytes a second that producers' rates bring a topic, if each record is a
-    /// batch.
-    #[doc(hidden)]
+    /// The most bytes a second that producers' rates bring a topic, if each record is a batch.
     pub fn inflow(&self, topic: u16) -> u64 {
         let of = |(index, spec): (u16, &ProducerSpec)| {
             let later = self.actions.iter().filter_map(|timed| match timed.action {
@@ -245,14 +240,10 @@ pub struct Environment {
     pub transactions: Groups,
     pub combined: Vec<CombinedNode>,
     /// The rates of throttles that were set before the run; a later entry wins.
-    #[doc(hidden)]
     pub throttles: Vec<(ConfigResource, ConfigKey, i64)>,
-    #[doc(hidden)]
     pub program: Option<ProgramSpec>,
-    #[doc(hidden)]
     pub repeats: Vec<Repeat>,
     /// In a run's schedule: the actions whose roles were looked up, as written, by their indices.
-    #[doc(hidden)]
     pub resolved: BTreeMap<u32, Aimed>,
 }
 
@@ -343,7 +334,6 @@ pub enum Endpoint {
     /// aren't meant.
     Rack(u16),
     /// The real program.
-    #[doc(hidden)]
     Program,
 }
 

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: chains of waits, and the phases of an outage.
+//! Chains of waits, and the phases of an outage.
 //!
 //! A chain follows the nodes' own answers from a client to a fault or a timer: the producer waits
 //! for the leader, the leader for a follower, and the follower is paused. It goes on with whatever
@@ -154,8 +154,7 @@ impl<'a> Chain<'a> {
 }
 
 impl crate::Schedule {
-    /// Internal: the name of a client or a group.
-    #[doc(hidden)]
+    /// The name of a client or a group.
     pub fn waiter_name(&self, waiter: Waiter) -> Option<&str> {
         match waiter {
             Waiter::Producer(index) => Some(&self.producers[usize::from(index)].name),

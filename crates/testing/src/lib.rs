@@ -1,4 +1,4 @@
-//! Internal: how many random cases a test tries, and shared scripts. Only tests use this crate.
+//! How many random cases a test tries, and shared scripts. Only tests use this crate.
 
 pub mod examples;
 

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: runs a schedule again with changes, and says
-//! what remains of a harm.
+//! Runs a schedule again with changes, and says what remains of a harm.
 //!
 //! [`slices`] carries out any trial with pauses, for causes, advice, odds and shrinking. A
 //! [`Runner`] forks trials from one run and keeps to a budget. [`causes`] chooses the trials that
@@ -9,7 +8,6 @@
 //!
 //! - A run stays on one thread. Parallel runs get their threads from `pool.rs`, and each has its
 //!   own checkpoints.
-#![doc(hidden)]
 
 pub mod causes;
 mod episode;

@@ -1,4 +1,4 @@
-//! Internal, and no part of the package's interface: what `<high-water>` asks about a script.
+//! What `<high-water>` asks about a script.
 
 use crate::refusal::Refusal;
 use crate::{argument, to_js};

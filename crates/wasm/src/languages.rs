@@ -12,7 +12,6 @@ extern "C" {
 }
 
 /// Loads the texts that the module contains. It shares its crates with the page, which has none.
-#[doc(hidden)]
 #[wasm_bindgen(start, private)]
 pub fn load_languages() {
     #[cfg(feature = "tools")]

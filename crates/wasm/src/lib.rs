@@ -34,7 +34,6 @@ mod searching;
 mod setup;
 mod simulation;
 
-#[doc(hidden)]
 pub use languages::load_languages;
 pub use simulation::Simulation;
 #[cfg(feature = "tools")]

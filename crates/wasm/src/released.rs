@@ -1,5 +1,5 @@
-//! Internal: what only the scripts of earlier releases' `<high-water>` need. A cache can put such a
-//! script beside this engine.
+//! What only the scripts of earlier releases' `<high-water>` need. A cache can put such a script
+//! beside this engine.
 
 use crate::argument;
 use crate::refusal::Refusal;

@@ -1,4 +1,4 @@
-//! Internal, and no part of the package's interface: the running cluster of `<high-water sandbox>`.
+//! The running cluster of `<high-water sandbox>`.
 
 use crate::options::partition;
 use crate::refusal::Refusal;

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: a simulated cluster that speaks Kafka's wire
-//! protocol.
+//! A simulated cluster that speaks Kafka's wire protocol.
 //!
 //! [`Cluster`] turns a client's frames into entries of a run's journal, and the brokers' answers
 //! into frames. It keeps the bytes of records and gives them names. It has no sockets, no clock
@@ -10,7 +9,6 @@
 //! - Simulated logs store the ids of batches, and this crate keeps their bytes. `sweeper.rs` frees
 //!   those of deleted records.
 //! - Each batch is read once, and the leader judges its summary.
-#![doc(hidden)]
 
 mod api;
 mod batch;

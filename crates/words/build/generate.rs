@@ -1,11 +1,10 @@
 //! Generates the Rust code and the language files from validated tables.
 
-use super::tables::{SHORTER, Status, Table, Tables, Text};
+use super::tables::{SHORTER, Table, Tables, Text};
 use std::fmt::Write as _;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
-const HIDDEN: &str = "#[doc(hidden)]\n";
 
 /// Tables whose texts can also be looked up by name at run time.
 const BY_NAME: [&str; 8] =
@@ -20,7 +19,7 @@ pub fn code(tables: &Tables) -> String {
     let mut count = 0;
     for (prefix, table) in tables {
         let name = type_name(prefix);
-        let _ = writeln!(fields, "{}pub {prefix}: &'static {name},", table_doc(prefix, table));
+        let _ = writeln!(fields, "{}pub {prefix}: &'static {name},", table_doc(prefix));
         let _ = writeln!(values, "{prefix}: {prefix}(lang),");
         out += &structure(prefix, table);
         out += &constructor(prefix, table, count);
@@ -31,7 +30,7 @@ pub fn code(tables: &Tables) -> String {
         if AS_ENUM.contains(&prefix.as_str()) {
             out += &as_enum(prefix, table);
         }
-        count += in_files(table).count();
+        count += table.len();
     }
     format!(
         "{out}/// All texts in one language.\n{DERIVED}\npub struct Texts {{\n{fields}}}\n\n\
@@ -47,32 +46,28 @@ fn structure(prefix: &str, table: &Table) -> String {
     let mut fields = String::new();
     for (field, text) in table {
         fields += &doc(text);
-        if !text.variables.is_empty() && text.status != Status::Retired {
+        if !text.variables.is_empty() {
             let _ = writeln!(fields, "#[deprecated(note = \"call the method `{field}`\")]");
         }
         let _ = writeln!(fields, "pub {field}: &'static str,");
     }
     let name = type_name(prefix);
-    format!("{}{DERIVED}\npub struct {name} {{\n{fields}}}\n\n", table_doc(prefix, table))
+    format!("{}{DERIVED}\npub struct {name} {{\n{fields}}}\n\n", table_doc(prefix))
 }
 
 /// The function that returns a table in a language. `start` is the index of the table's first text
 /// in a language file. Filling an empty table takes far less code than a literal with its texts.
 fn constructor(prefix: &str, table: &Table, start: usize) -> String {
-    let (name, doc) = (type_name(prefix), table_doc(prefix, table));
+    let (name, doc) = (type_name(prefix), table_doc(prefix));
     let empty: String = table.keys().map(|field| format!("{field}: \"\",")).collect();
     let mut fields = String::new();
-    for (field, _) in in_files(table) {
-        let _ = writeln!(fields, "_lines.read(&mut texts.{field});");
-    }
-    for (field, text) in table.iter().filter(|(_, text)| text.status == Status::Retired) {
-        let own = format!("{:?}[lang as usize]", text.templates);
-        let _ = writeln!(fields, "if IS_EMBEDDED {{ texts.{field} = {own}; }}");
+    for field in table.keys() {
+        let _ = writeln!(fields, "lines.read(&mut texts.{field});");
     }
     format!(
         "{doc}pub fn {prefix}(lang: Lang) -> &'static {name} {{\n\
          static CACHE: ByLang<Box<{name}>> = [const {{ OnceLock::new() }}; 3];\n\
-         table(&CACHE, lang, {start}, |_lines| {{\n\
+         table(&CACHE, lang, {start}, |lines| {{\n\
          let mut texts = Box::new(const {{ {name} {{ {empty} }} }});\n{fields}texts\n}})\n}}\n\n"
     )
 }
@@ -89,7 +84,7 @@ fn methods(prefix: &str, table: &Table) -> String {
         if table.contains_key(&format!("{field}{SHORTER}")) {
             let _ = writeln!(
                 methods,
-                "{HIDDEN}#[inline]\n#[must_use]\n\
+                "#[inline]\n#[must_use]\n\
                  pub fn {field}_wordings(&self{parameters}) -> Wordings {{\n\
                  Wordings::filled(self.{field}, self.{field}{SHORTER}, &[{}])\n}}",
                 names.join(", "),
@@ -153,31 +148,19 @@ fn as_enum(prefix: &str, table: &Table) -> String {
     }
     format!(
         "/// One of the texts `{prefix}-...`.\n#[derive(Clone, Copy, PartialEq, Eq, Debug)]\n\
-         #[allow(clippy::manual_non_exhaustive)]\n\
          pub enum {name} {{\n{variants}}}\n\nimpl {struct_name} {{\n\
          {}pub fn get(&self, text: {name}) -> &'static str {{\nmatch text {{\n{arms}}}\n}}\n}}\n\n",
         deprecation(table),
     )
 }
 
-/// The English template as a doc attribute, and the attribute for the text's status.
+/// The English template as a doc attribute.
 fn doc(text: &Text) -> String {
-    let status = match text.status {
-        Status::Internal => HIDDEN,
-        Status::Public => "",
-        Status::Retired => "#[deprecated(note = \"Highwater no longer shows this text\")]\n",
-    };
-    format!("#[doc = {:?}]\n{status}", text.templates[0])
+    format!("#[doc = {:?}]\n", text.templates[0])
 }
 
-fn table_doc(prefix: &str, table: &Table) -> String {
-    let is_internal = table.values().all(|text| text.status == Status::Internal);
-    format!("/// The texts `{prefix}-...`.\n{}", if is_internal { HIDDEN } else { "" })
-}
-
-/// The texts that the language files have.
-fn in_files(table: &Table) -> impl Iterator<Item = (&String, &Text)> {
-    table.iter().filter(|(_, text)| text.status != Status::Retired)
+fn table_doc(prefix: &str) -> String {
+    format!("/// The texts `{prefix}-...`.\n")
 }
 
 /// Turns `broker_id` into `BrokerId`.
@@ -196,9 +179,9 @@ fn type_name(prefix: &str) -> String {
 pub fn file(tables: &Tables, language: usize, left_out: &[&str]) -> String {
     let lines = tables.iter().flat_map(|(prefix, table)| {
         let is_left_out = left_out.contains(&prefix.as_str());
-        in_files(table).flat_map(move |(_, text)| {
-            [if is_left_out { "" } else { &text.templates[language] }, "\n"]
-        })
+        table
+            .values()
+            .flat_map(move |text| [if is_left_out { "" } else { &text.templates[language] }, "\n"])
     });
     format!("{}\n", edition(tables)) + &lines.collect::<String>()
 }

@@ -22,15 +22,6 @@ pub struct Text {
     pub variables: Vec<String>,
     /// One template per language, English first.
     pub templates: Vec<String>,
-    pub status: Status,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub enum Status {
-    Internal,
-    Public,
-    /// Public, but no longer shown. It is in no language file.
-    Retired,
 }
 
 /// The texts that share an id prefix, by field name.
@@ -90,26 +81,12 @@ pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
         }
         let names = tables.entry(table.to_owned()).or_default();
         let variables = variables.into_iter().map(str::to_owned).collect();
-        let (field, status) = (name.replace('-', "_"), Status::Internal);
+        let field = name.replace('-', "_");
         if shorter.iter().any(|wordings| !wordings.is_empty()) {
-            let text = Text { variables: Vec::new(), templates: shorter, status };
+            let text = Text { variables: Vec::new(), templates: shorter };
             names.insert(format!("{field}{SHORTER}"), text);
         }
-        names.insert(field, Text { variables, templates, status });
-    }
-    if problems.is_empty() { Ok(tables) } else { Err(problems) }
-}
-
-/// Gives each text in `list`, the text of `public.txt`, its status.
-pub fn with_statuses(mut tables: Tables, list: &str) -> Result<Tables, Vec<String>> {
-    let mut problems = Vec::new();
-    for line in list.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        let id = line.trim_end_matches(" retired");
-        let (table, name) = id.split_once('-').unwrap_or_default();
-        match tables.get_mut(table).and_then(|texts| texts.get_mut(&name.replace('-', "_"))) {
-            Some(text) => text.status = if id == line { Status::Public } else { Status::Retired },
-            None => problems.push(format!("{id} is public: keep it, and retire it in public.txt")),
-        }
+        names.insert(field, Text { variables, templates });
     }
     if problems.is_empty() { Ok(tables) } else { Err(problems) }
 }

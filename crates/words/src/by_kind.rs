@@ -1,8 +1,8 @@
-//! Internal, and no part of the released interface: texts that are chosen by the name of a kind.
-//! All texts of such a table have the same variables.
+//! Texts that are chosen by the name of a kind. All texts of such a table have the same variables.
 #![expect(deprecated, reason = "these wrap the raw templates")]
 
-use crate::{Lang, Wordings, fill};
+use crate::fill::fill;
+use crate::{Lang, Wordings};
 
 /// `$who`, `$whom`, `$partition`, `$detail` and `$count`.
 pub type Values<'a> = [&'a str; 5];

@@ -2,8 +2,7 @@
 //! `{0|{0} record|{0} records}` selects the singular or the plural.
 
 /// Replaces the placeholders of `template` with `args`. One without an argument prints nothing.
-#[deprecated(note = "call the text's method, which takes one parameter per variable")]
-pub fn fill(template: &str, args: &[&str]) -> String {
+pub(crate) fn fill(template: &str, args: &[&str]) -> String {
     let mut out = String::with_capacity(template.len() + 16);
     add(template, args, &mut out);
     out
@@ -84,8 +83,7 @@ pub fn count(number: impl TryInto<i128>) -> String {
     out
 }
 
-/// Internal: a size with at most one decimal, such as `1.5 MB`.
-#[doc(hidden)]
+/// A size with at most one decimal, such as `1.5 MB`.
 pub fn bytes(bytes: u64) -> String {
     let power = (bytes.max(1).ilog10() / 3).min(3);
     let tenths = (bytes.saturating_mul(20) / 1_000_u64.pow(power)).div_ceil(2);
@@ -97,7 +95,6 @@ pub fn bytes(bytes: u64) -> String {
 }
 
 #[cfg(test)]
-#[expect(deprecated, reason = "the generated methods call `fill`")]
 mod tests {
     use super::{count, fill};
 

@@ -20,11 +20,7 @@
 //!
 //! Programs contain every language. The page contains none (the feature `files`), and [`load`]s
 //! the one that its reader chooses.
-//!
-//! `texts/public.txt` lists the texts that other programs may use. The others are internal. A text
-//! that Highwater no longer shows is deprecated, and empty in a program that loads its texts.
 
-#[doc(hidden)]
 pub mod by_kind;
 mod fill;
 mod lang;
@@ -32,15 +28,10 @@ mod text;
 mod wordings;
 mod words;
 
-#[doc(hidden)]
-pub use fill::bytes;
-#[expect(deprecated, reason = "it is part of the public API")]
-pub use fill::fill;
-pub use fill::{count, is_ideograph};
+pub use fill::{bytes, count, is_ideograph};
 pub use generated::*;
 pub use lang::Lang;
 pub use text::Text;
-#[doc(hidden)]
 pub use wordings::Wordings;
 
 use std::sync::OnceLock;
@@ -48,7 +39,8 @@ use std::sync::OnceLock;
 #[expect(deprecated, reason = "the methods wrap the raw templates")]
 #[allow(clippy::too_many_lines, clippy::too_many_arguments, clippy::wrong_self_convention)]
 mod generated {
-    use super::{ByLang, IS_EMBEDDED, Lang, OnceLock, Wordings, fill, table};
+    use super::fill::fill;
+    use super::{ByLang, Lang, OnceLock, Wordings, table};
 
     include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 }
@@ -61,7 +53,6 @@ pub const FILES: [&str; 3] = [
 ];
 
 /// The same without the texts that only the readers and the command line tool show.
-#[doc(hidden)]
 pub const PAGE_FILES: [&str; 3] = [
     include_str!(concat!(env!("OUT_DIR"), "/page-en.txt")),
     include_str!(concat!(env!("OUT_DIR"), "/page-zh-Hans.txt")),

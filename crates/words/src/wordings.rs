@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: the ways to say one thing in a label.
+//! The ways to say one thing in a label.
 
 use std::ops::{Deref, DerefMut};
 
@@ -11,7 +11,7 @@ impl Wordings {
     #[expect(deprecated, reason = "it wraps the raw templates")]
     pub(crate) fn filled(longest: &str, shorter: &str, values: &[&str]) -> Wordings {
         let templates = [longest].into_iter().chain(shorter.split_terminator('\t'));
-        templates.map(|template| crate::fill(template, values)).collect()
+        templates.map(|template| crate::fill::fill(template, values)).collect()
     }
 
     /// Empty if there are none.

@@ -1,6 +1,6 @@
 //! Errors in the Fluent files stop the build, and are reported with file and line.
 
-use crate::tables::{Source, Status, tables, with_statuses};
+use crate::tables::{Source, tables};
 
 /// The errors that the build reports for an English and a Chinese file.
 fn problems(english: &str, chinese: &str) -> Vec<String> {
@@ -52,16 +52,4 @@ fn several_variables_have_an_order() {
 fn syntax_has_a_place() {
     let said = problems("a-one = One\na-two = { $x\n", "a-one = 一\n");
     assert!(said[0].starts_with("en:"), "{said:?}");
-}
-
-#[test]
-fn a_text_is_internal_unless_it_is_listed_and_a_listed_one_stays() {
-    let listed = |list| {
-        let source = Source { name: "en", text: "a-x = X\na-y = Y\na-z = Z\n".to_owned() };
-        let all = with_statuses(tables(&[source]).expect("it is right"), list);
-        all.map(|all| Vec::from_iter(all["a"].values().map(|text| text.status)))
-    };
-    let statuses = vec![Status::Public, Status::Retired, Status::Internal];
-    assert_eq!(listed("# Public\na-x\na-y retired\n"), Ok(statuses));
-    assert!(listed("a-gone\n").is_err_and(|problems| problems[0].starts_with("a-gone is public")));
 }

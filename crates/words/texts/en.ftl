@@ -33,7 +33,6 @@ page-save-gif = Save GIF
 page-gif-drawing = Drawing the GIF…
 page-gif-cancel = Cancel
 page-embed = Embed
-page-share-help = Copy a link that opens this script at this time
 page-link-copied = Link copied. It opens this script at { $time }.
 page-link-local = Its address isn't public. Others can open the script with `highwater open LINK`.
 page-link-by-hand = Copy this link:
@@ -82,7 +81,6 @@ page-more = More
 page-more-look = Look closer
 page-more-experiment = Experiment
 page-more-reference = Script reference
-page-more-actions = About this run
 page-details-help = expectations, groups, guarantees
 page-your-files = Your files
 page-choose-line = Click an event's file and line to read the log around it.
@@ -124,8 +122,6 @@ page-broker-count =
     }
 page-list-separator = ,{ " " }
 page-colon = :{ " " }
-# $first, $last, $epoch, $state
-page-segment = { $first } – { $last }: { $epoch } ({ $state })
 page-find-script = A word, an error or a question
 page-no-example = No example matches.
 page-look-up = Look it up as an error
@@ -144,7 +140,6 @@ page-script-deleted = “{ $script }” was deleted.
 
 page-lesson = Lesson
 page-lessons = Lessons
-page-lessons-begin = Start with the lessons
 page-lessons-help = Learn replication in seventeen short lessons: guess, run, and reach a goal
 page-lessons-missing = The lessons didn't load. Check your connection, then open them again.
 page-article = How replication works
@@ -176,25 +171,17 @@ page-lesson-fault-help = Help: { $help }
 
 ## Page: sharing
 
-page-share-more = More ways to share
 page-copy-link = Copy link
-page-copy-link-help = this script, at this time
-page-copy-html = Copy embed code
-page-copy-html-help = a frame for your own page
 page-copy-mdx = Copy embed code for MDX
-page-copy-mdx-help = for Docusaurus and other React pages
 page-copy-markdown = Copy Markdown
 page-copy-markdown-help = a picture that links here
 page-save-svg = Save picture as SVG
-page-save-svg-help = sharp at any size
 page-save-png = Save picture as PNG
-page-save-png-help = for chats and documents
 page-save-slide = Save slide as SVG
 page-save-slide-help = 16:9, at its own instant
 page-save-slide-png = Save slide as PNG
 page-save-slide-png-help = 16:9, at its own instant
 page-save-animation = Save animation as SVG
-page-save-animation-help = moving records that play in a README
 page-save-page = Save as a web page
 page-page-saving = Saving the web page…
 page-page-saved = The web page is saved as { $file }.
@@ -218,7 +205,6 @@ page-picture-by-hand = Right-click the picture, or press and hold it, to copy or
 ## Page: editor
 
 page-script-label = Script text
-page-no-problems = No problems
 page-problem-count =
     { $count ->
         [one] { $count } problem
@@ -235,11 +221,6 @@ page-no-run = This script has errors and cannot run.
 page-no-run-here = Open it in the playground to fix them.
 page-severity-error = Error
 page-severity-warning = Warning
-page-line-count =
-    { $count ->
-        [one] { $count } line
-       *[other] { $count } lines
-    }
 page-link-length = link of { $count } characters
 page-line-added = Added to the script: { $line }
 page-reset-to-preset = Restore
@@ -297,10 +278,6 @@ page-too-large = Stopped at { $now }: the run and its verdict would need over { 
 page-acknowledged = acknowledged
 page-lost = lost
 page-at-risk = at risk
-page-part-data = Data
-page-part-writes = Writes
-page-part-reads = Reads
-page-part-untested = not tested
 page-run-on = Run on
 page-repair-and-run-on = Repair and run on
 page-repair-can-lose = Repairing everything at once can lose the records that are at risk.
@@ -354,10 +331,7 @@ page-at-risk-values =
 ## Page: settings
 
 page-settings = Settings
-page-settings-more = More settings
 page-settings-broken = The script has errors. Fix them to use the controls.
-page-settings-topic = Topic
-page-settings-producer = Producer
 page-settings-done = Done
 page-settings-find = Find a setting
 page-settings-further = { $count } more
@@ -410,15 +384,6 @@ page-set-link = Slow link
 page-set-link-remove = Remove the delay
 page-set-replication = Replicas
 page-set-partitions = Partitions
-page-set-min-insync = In-sync replicas needed
-page-set-acks = Producer waits for
-page-set-acks-all = all: in-sync replicas
-page-set-acks-leader = 1: the leader
-page-set-acks-none = 0: nobody
-page-set-records = Records per second
-page-set-session = Broker counts as dead after
-page-set-lag = Follower may lag for
-page-set-request = Request times out after
 page-set-default = default
 page-set-less = { $setting }: one less
 page-set-more = { $setting }: one more
@@ -441,7 +406,6 @@ page-line-removed = Removed from the script: { $line }
 
 page-release = Kafka version
 page-cluster-at = Logs at { $time }
-page-stage-help = committed: left of the line
 page-partition = Partition
 page-all-partitions = All partitions
 page-find-partition = Find a partition
@@ -459,23 +423,11 @@ page-log-end = log end
 page-role-none = no replica
 page-state-stale-leader = still acts as leader, epoch { $epoch }
 page-epoch = epoch { $epoch }
-page-will-be-cut =
-    { $count ->
-        [one] { $count } record differs from the leader's log and will be truncated
-       *[other] { $count } records differ from the leader's log and will be truncated
-    }
-page-not-replicated = { $count } above the high watermark
-page-behind = { $count } behind the leader
-# $count, $coming
-page-behind-and-coming = { $count } behind the leader, { $coming } on the way
-page-since = since { $time }
 page-slow-writes = slow disk: { $length } a write
 page-slow-requests = slow: { $length } a request
 page-zoom-whole = Whole log
 page-zoom-tail = Tail
 page-zoom-label = Part of the log shown
-# $broker, $end, $high-watermark
-page-log-of = Log of { $broker }: ends at { $end }, high watermark { $high-watermark }
 page-no-leader = no leader
 page-leader = leader
 page-epochs = leader · partition epoch
@@ -506,15 +458,9 @@ page-recovering = recovering from an unclean election
 
 ## Page: faults
 
-# $id, $time
-page-broker-actions = What happens to broker { $id } at { $time }?
 page-do-crash = Crash { $node }
-page-do-crash-help = kill -9: the page cache survives
-page-do-crash-controller-help = no leader is elected until it starts again
 page-do-power-loss = Cut the power of { $node }
 page-do-power-loss-help = unflushed records may be lost
-page-do-rack-power-loss-help = its brokers and controllers, as when a zone fails
-page-do-rack-cut-help = the links inside the rack keep working
 page-do-stop = Stop { $node }
 page-do-stop-help = controlled shutdown
 page-do-start = Start { $node }
@@ -522,46 +468,32 @@ page-do-start-help = keeps its existing data
 page-do-pause = Pause { $node }
 page-do-pause-help = like a long garbage collection
 page-do-resume = Resume { $node }
-page-do-resume-help = ends the pause
 page-do-cut = Cut the link { $link }
-page-do-cut-help = messages wait, connections stay open
 page-do-slow = Slow down the link { $link }
-page-do-slow-help = each message takes 1 s
 page-do-slow-disk = Slow down the disk of { $node }
-page-do-slow-disk-help = each write takes 200 ms
 page-do-heal-disk = Heal the disk of { $node }
-page-do-heal-disk-help = as fast as usual again
 page-do-slow-broker = Slow down { $node }
-page-do-slow-broker-help = everything takes it 10 times as long
 page-do-heal-broker = Heal { $node }
-page-do-heal-broker-help = as fast as usual again
 page-do-heal = Heal the link { $link }
-page-do-heal-help = back to its original state
 page-do-heal-all = Heal every link
-page-do-heal-all-help = back to their original state
 page-do-roll = Restart { $nodes } one after another
 page-do-restart = Restart { $node }
 page-all-brokers = all brokers
-page-do-roll-help = rolling restart: each waits until the last is in sync
 page-do-wipe = Wipe the disk of { $node }
 page-do-wipe-help = it starts again without data
 # $node, $dir
 page-do-fail-dir = Fail log directory { $dir } of { $node }
-page-do-fail-dir-help = its data is lost
 page-do-fill = Fill the disk of { $node }
 page-do-fill-help = no room to write, but its data stays
 page-do-free = Make room on the disk of { $node }
 page-do-free-help = it is used from the next start on
 # $node, $dir
 page-do-replace-dir = Replace log directory { $dir } of { $node }
-page-do-replace-dir-help = an empty disk, used after the next start
 page-brokers = brokers { $ids }
 # $fault, $length
 page-fault-for = { $fault } for { $length }
 # $fault, $length
 page-fault-every = { $fault }, every { $length }
-page-add-fault = Add a fault
-page-add-fault-at = Add a fault at { $time }
 page-menu-back = Back
 page-menu-at = At { $time }
 page-menu-at-end = At the end
@@ -702,12 +634,7 @@ page-menu-followers-only = followers only
 page-menu-committing = wait until its commit ends
 page-menu-per-record = { $time } per record
 page-fault-broker = Broker
-page-fault-disk = Disk
-page-fault-rack = Rack
-page-fault-link = Link
 page-fault-controller = Controller
-page-fault-from = One end of the link
-page-fault-to = Other end of the link
 page-faults = Faults
 page-faults-keys = Left and right move a fault, up and down go to the next one, Enter opens its menu, Delete removes it.
 page-faults-none = Choose a time here to add a fault
@@ -717,12 +644,7 @@ page-fault-when = at { $time }
 # $fault, $time
 page-fault-at = { $fault } at { $time }
 page-fault-end = { $fault }: end
-page-fault-instead = replace this fault
-page-fault-ends = End it after { $length }
-page-fault-ends-help = drag its end to make it longer
-page-fault-endless = Don't end it
 page-fault-jump = Show in the script
-page-fault-remove = Delete
 
 ## Page: transport
 
@@ -737,24 +659,18 @@ page-speed-slow = Slow
 page-flow = The cluster
 # $name, $time
 page-node-at = { $name } at { $time }
-page-add-member = Add a member to the group
-page-do-crash-client-help = kill -9: it says nothing to anybody
-page-do-restart-client-help = a new process starts a second later
 page-do-stop-member-help = it closes, and leaves its group
 page-fault-client = Client
-page-field-default = default: { $value }
 page-field-off = off, because of { $setting }
 page-field-automatic = automatic
 page-field-none = none
 page-field-unlimited = no limit
-page-field-cluster = whole cluster
 page-field-topic = topic { $name }
 page-field-link = link, for the whole run
 page-group-name = Group
 page-group-skipped = skipped
 page-group-repeated = repeated
 page-group-stalled = stalled
-page-typing = Typing…
 page-reference = Reference
 page-reference-search = Search the language
 page-reference-statements = A line begins with
@@ -769,7 +685,6 @@ page-time-of = { $time } of { $end }
 ## Page: charts
 
 page-charts = Charts
-page-charts-only = Show only the charts
 page-zoom-in = Zoom in
 page-zoom-out = Zoom out
 page-zoom-run = Whole run
@@ -832,7 +747,6 @@ page-metrics-start = the start
 page-advice = What would have helped
 page-advice-ask = What would have helped?
 page-advice-more = All fixes
-page-advice-help = Runs the same failures again with one setting changed at a time
 page-advice-trying =
     { $count ->
         [one] { $count } run so far
@@ -850,11 +764,8 @@ page-advice-useless =
     }
 page-advice-try = Try it
 page-advice-try-help = Makes this change in the script and runs it
-# Deprecated: only programs written against 0.1.0 read it.
-page-advice-none = No single setting prevents it.
 page-groups-account = Consumer groups
 page-losses = Can this lose data?
-page-losses-help = Tries failures on this cluster until one loses data
 page-losses-intro = Choose how many failures there can be. The search tries them at different times and on different brokers. It can also add a burst of records.
 page-losses-crash = Crashes
 page-losses-power-loss = Power losses
@@ -876,7 +787,6 @@ page-losses-opened = This is the script that was found. Undo returns to the one 
 page-decided = When did it become unavoidable?
 page-decided-help = How often other failures end the same way
 page-decided-open = A leader is down at the end of the run, so it isn't known yet what is lost.
-page-cure = Prevent it: { $change }
 page-why = Why
 page-why-nothing = Nothing has gone wrong in this partition.
 page-why-before = What happened before
@@ -914,10 +824,6 @@ page-fate-in-open = their transaction is still open
 page-fate-in-hanging = no marker will end their transaction
 page-fate-in-hidden = committed, but hidden by an abort marker
 page-fate-in-exposed = not committed, but visible by a commit marker
-page-do-commit-transaction-help = The application commits what it has sent. From then on it commits only when the script says so.
-page-do-abort-transaction-help = The records stay in the log, and read_committed leaves them out.
-page-do-commit-transaction = Commit the transaction of { $name }
-page-do-abort-transaction = Abort the transaction of { $name }
 page-fate-pending-help = No response by the end of the run
 page-fate-any = in total
 page-fate-any-help = Every record of every producer
@@ -936,17 +842,9 @@ page-fate-sent = sent { $when }
 page-fate-acknowledged = acknowledged { $when }
 # $when, $wait
 page-fate-acknowledged-late = acknowledged { $when }, up to { $wait } after sending
-# $when, $error
-page-fate-refused = refused { $when }: { $error }
-page-fate-given-up = timed out { $when }
 page-fate-unanswered = no response by the end
 # $consumer, $when
 page-fate-read = read by { $consumer } { $when }
-# $when, $offsets
-page-fate-retried = written again by a retry { $when }, { $offsets }
-# $when, $offsets
-page-fate-again = written again { $when }, { $offsets }
-page-fate-after-later = in the log after records that were sent later
 page-fate-in-log = in the log at the end
 page-fate-possible = may still be written: an eligible replica has it, or the request is on its way
 page-fate-kept = not in the leader's log yet: an eligible replica has it, or the request is on its way
@@ -954,21 +852,6 @@ page-fate-at-risk = at risk when the run ends
 page-fate-never-appended = never written to a log
 page-fate-expired = deleted by retention, or with the topic
 page-fate-gone = no longer in the leader's log
-# $time, $leader, $epoch
-page-fate-gone-elected = lost when { $leader } became leader without a copy at { $time } (leader epoch { $epoch })
-# $time, $leader, $epoch
-page-fate-gone-unclean = lost when an unclean election made { $leader } leader at { $time } (leader epoch { $epoch })
-# $time, $leader, $epoch, $writer
-page-fate-gone-astray = written by { $writer }, which was no longer the leader: { $leader } had been elected at { $time } (leader epoch { $epoch })
-# $node, $time
-page-fate-truncated = { $node } truncated its log at { $time }
-# $node, $time
-page-fate-replica-deleted = { $node } deleted its replica at { $time }
-# $node, $time
-page-fate-power-lost = { $node } lost power at { $time } before flushing
-# $node, $time
-page-fate-wiped = { $node } lost its disk at { $time }
-page-fate-stranded = still on { $nodes }, but not in the leader's log
 page-fate-separator = ;{ " " }
 page-availability = Availability of partitions
 page-availability-led = with a leader
@@ -1040,7 +923,6 @@ diff-less = The worst harm is smaller ({ $harm }).
 diff-stays = The worst harm stays ({ $harm }).
 diff-worse = The change makes it worse ({ $harm }).
 diff-other-clients = A client of the earlier run is missing or idle, so less harm proves nothing ({ $harm }).
-diff-parts = The runs first differ at { $time }.
 diff-parts-waiting = From { $time } on, the records that one run lost were waiting in the other.
 # $time, $harm
 diff-parts-harm = The first harm that differs, at { $time }: { $harm }.
@@ -1048,20 +930,14 @@ diff-parts-harm = The first harm that differs, at { $time }: { $harm }.
 diff-parts-partition = The leader or the ISR of { $partition } first differs at { $time }.
 diff-parts-script = The scripts first do something different at { $time }.
 diff-apart = The runs differ from the start.
-diff-parting = first difference
-diff-ghost = before
-diff-ghost-lost = before: { $count } lost
-diff-ghost-note = the earlier run
 diff-pin = Pin this run
 diff-pin-help = to see what a change does
 diff-pinned = This run is pinned. Change the script to see before and after.
 diff-unpin = Stop comparing
-diff-unreadable = the earlier run is missing ({ $reason })
 
 ## One setting, all its values
 
 sweep-title = Try all values
-sweep-help = One or two settings, or a fault's length
 sweep-columns = Vary
 sweep-rows = and
 sweep-nothing = nothing else
@@ -1146,22 +1022,6 @@ page-key-help = this help
 page-legend-title = What do the marks mean?
 page-legend-others = Marks in the logs, the requests and the comparison
 page-legend-logs = Logs of the brokers
-page-legend-committed = committed
-page-legend-uncommitted = not committed
-page-legend-lost = acknowledged, but lost later in this run
-page-legend-cut = differs from the leader's log: will be truncated
-page-legend-epoch = a new leader epoch begins; e1 is short for epoch 1
-page-legend-down = log of a broker that is down
-page-legend-paused = log of a broker that is paused
-page-legend-hw = high watermark: all records below it are committed
-page-legend-own-hw = high watermark as this broker knows it
-page-legend-consumer = where a consumer reads next
-page-legend-slider = Slider
-page-legend-above = faults, recoveries and other actions, with the signs of the charts
-page-legend-new-leader = another leader, or none
-page-legend-isr-change = the ISR changes
-page-legend-cursor = the time shown
-page-legend-ghost = the time under the pointer
 page-step = Step
 page-step-help = Next message (.)
 page-step-back = Previous message (,)
@@ -2262,8 +2122,6 @@ gist-acknowledged-by-isr = { $leader } was the leader. With acks=all it waited o
 cause-from-to = From { $time } to { $end }: { $cause }
 # $time, $cause
 cause-around = Around { $time }: { $cause }
-# $count, $cause
-cause-some-records = { $count } of them: { $cause }
 # $count, $lines
 cause-rest =
     { $count ->
@@ -2286,13 +2144,10 @@ cause-request = at { $time } the administrator ran `{ $action }`
 cause-action = at { $time } the script had `{ $action }`
 # $setting, $value
 cause-setting = { $setting } is a cause: with { $value }, this doesn't happen.
-# $setting, $value
-cause-setting-partly = { $setting } is a cause: with { $value }, there is less of it.
 # $first, $second
 cause-values = { $first } or { $second }
 cause-session = { $setting } is a cause: the group waits that long for a silent member.
 cause-links = The script's `link` lines are a cause: without them, this doesn't happen.
-cause-links-partly = The script's `link` lines are a cause: without them, there is less of it.
 # $group, $capacity, $rate
 cause-too-slow = Group { $group } can handle { $capacity } records a second, while { $rate } are written.
 cause-no-fault = It happens without the script's faults too.
@@ -2315,10 +2170,7 @@ cause-untried =
 cause-unproved = The causes may be incomplete: the run is too long to try whether these faults alone are enough.
 cause-settings-untried = The run is too long to try other seeds.
 cause-pending = Running the script without each fault, to find the causes…
-cause-writes-resumed = Writes resumed at { $time }.
 cause-ended = It ended at { $time }.
-cause-lasts = It lasted until the run ended.
-cause-same = The same faults caused this.
 cause-tried = Each fault that is named was checked by running the script without it.
 cause-bystanders = The harm is no smaller without { $lines }.
 cause-see-all = Every event: { $command }
@@ -2483,8 +2335,6 @@ advice-third-site = move controller { $controller } to a third site
 advice-third-site-cost = { " " }It takes a machine in a third site.
 advice-orderly-restart = stop each broker cleanly, and wait until it is back in the ISR before the next
 advice-orderly-restart-cost = { " " }This holds only for planned restarts, and they take longer.
-# $broker, $time
-advice-stop-isolated = kill broker { $broker } at { $time }, while it can't reach the controller
 advice-elect-by-hand = force an unclean election at { $time }
 advice-operator-cost = { " " }Somebody has to notice the failure and act in time.
 # $group, $setting
@@ -2518,27 +2368,6 @@ advice-see-all = For every change that was tried, run: { $command }
 advice-needs-all = { " " }One offline broker then stops writes with acks=all.
 advice-disks-cost = { " " }On a real disk each record waits for the flush, which takes no time here.
 advice-price = { " " }Trade-off: { $prices }.
-advice-price-failed =
-    { $count ->
-        [one] { $count } more record refused, timed out or without a response
-       *[other] { $count } more records refused, timed out or without a response
-    }
-advice-price-lost =
-    { $count ->
-        [one] { $count } more acknowledged record lost
-       *[other] { $count } more acknowledged records lost
-    }
-advice-price-duplicated =
-    { $count ->
-        [one] { $count } more duplicate
-       *[other] { $count } more duplicates
-    }
-advice-price-leaderless = { $length } more without a working leader
-advice-price-stalled = acks=all writes stalled for { $length } more
-# $price
-advice-price-of-all = { $price }, over all partitions
-# $before, $after
-advice-price-latency = median latency rises from { $before } to { $after }
 advice-separator = ;{ " " }
 # $count, $faults
 advice-safe = The same search with it: nothing found in { $count } schedules with up to { $faults }.
@@ -2551,41 +2380,6 @@ advice-effect = With { $changes }, { $effects }.
 advice-effect-change = this change
 # Between two settings
 advice-effect-also = { " " }and{ " " }
-# Between two effects
-advice-effect-and = , and{ " " }
-# $before, $after
-advice-effect-lost = { $after ->
-        [one] { $after } record was lost
-       *[other] { $after } records were lost
-    } instead of { $before }
-# $before, $after
-advice-effect-refused = { $after ->
-        [one] { $after } record was refused
-       *[other] { $after } records were refused
-    } instead of { $before }
-# $before, $after
-advice-effect-timed-out = { $after ->
-        [one] { $after } record timed out
-       *[other] { $after } records timed out
-    } instead of { $before }
-# $before, $after
-advice-effect-pending = { $after ->
-        [one] { $after } record was pending
-       *[other] { $after } records were pending
-    } instead of { $before }
-# $before, $after
-advice-effect-duplicated = { $after ->
-        [one] { $after } record was duplicated
-       *[other] { $after } records were duplicated
-    } instead of { $before }
-# $before, $after
-advice-effect-waited = writes waited { $after } instead of { $before }
-# $before, $after
-advice-effect-unread = reads stopped for { $after } instead of { $before }
-# $before, $after
-advice-effect-at-risk = the number of records at risk was { $after } instead of { $before }
-# $before, $after
-advice-effect-leaderless = the time without a working leader was { $after } instead of { $before }
 advice-list = ,{ " " }
 # $count, $group
 advice-skipped =
@@ -2630,31 +2424,6 @@ advice-commits-stuck = Commits of group { $group } were stuck for { $length } in
 # $setting, $group
 advice-of-group = { $setting } for the members of group { $group }
 advice-offsets-replicas = give __consumer_offsets { $factor } replicas
-advice-price-skipped =
-    { $count ->
-        [one] { $count } more record skipped
-       *[other] { $count } more records skipped
-    }
-advice-price-repeated =
-    { $count ->
-        [one] { $count } more record processed again
-       *[other] { $count } more records processed again
-    }
-advice-price-idle = a group stalled for { $length } more
-# $before, $after
-advice-effect-skipped = the number of skipped records was { $after } instead of { $before }
-# $before, $after
-advice-effect-reordered = the number of reordered records was { $after } instead of { $before }
-# $before, $after
-advice-effect-misdecided = the number of hanging or exposed records was { $after } instead of { $before }
-# $before, $after
-advice-effect-unwritten = the number of inputs missing from the output was { $after } instead of { $before }
-# $before, $after
-advice-effect-written-again = the number of inputs written again was { $after } instead of { $before }
-# $before, $after
-advice-effect-repeated = the number of records processed again was { $after } instead of { $before }
-# $before, $after
-advice-effect-commits-stuck = the committed offset was stuck for { $after } instead of { $before }
 # $schedules, $faults
 advice-still-skips = Not enough: other failures still make a group skip records, found after { $schedules } schedules with up to { $faults }.
 advice-also = { " " }Also: { $changes }.
@@ -2766,40 +2535,9 @@ search-skips-markers = Atomic transactions are not among these guarantees: this 
 
 ## Verdict of a run
 
-# Deprecated: only programs written against 0.2.0 read it.
-verdict-head-duplicated =
-    { $count ->
-        [one] No acknowledged record was lost, but { $count } duplicate was written.
-       *[other] No acknowledged record was lost, but { $count } duplicates were written.
-    }
 # $acks
 verdict-head-not-guaranteed = No acknowledged record was lost this time, but acks={ $acks } doesn't guarantee it.
 verdict-head-but = { $problem }. No acknowledged record was lost.
-# Deprecated: only programs written against 0.1.0 read it.
-verdict-head-lost =
-    { $count ->
-        [one] { $count } acknowledged record was lost.
-       *[other] { $count } acknowledged records were lost.
-    }
-# Deprecated: only programs written against 0.1.0 read it.
-verdict-head-stopped = No acknowledged record was lost, but no write has succeeded since { $time }.
-# Deprecated: only programs written against 0.1.0 read it.
-# $time, $partition
-verdict-head-stopped-of = No acknowledged record was lost, but no write of { $partition } has succeeded since { $time }.
-# Deprecated: only programs written against 0.1.0 read it.
-verdict-head-no-writes = No write succeeded.
-# Deprecated: only programs written against 0.1.0 read it.
-verdict-head-failed =
-    { $count ->
-        [one] No acknowledged record was lost, but { $count } write did not succeed.
-       *[other] No acknowledged record was lost, but { $count } writes did not succeed.
-    }
-# Deprecated: only programs written against 0.1.0 read it.
-verdict-head-waited = No acknowledged record was lost, but writes waited for up to { $length }.
-# Deprecated: only programs written against 0.1.0 read it.
-verdict-head-good = No acknowledged record was lost.
-# Deprecated: only programs written against 0.1.0 read it.
-verdict-head-empty = No records were sent.
 verdict-lost =
     { $count ->
         [one] { $count } acknowledged record was lost
@@ -2853,12 +2591,6 @@ verdict-write-outage-of-in = writes of producer { $name } to { $partitions } sto
 verdict-read-outage = consumer { $name } got nothing { $length }, although records were waiting
 # $name, $partitions, $length
 verdict-read-outage-in = consumer { $name } got nothing from { $partitions } { $length }, although records were waiting
-# $name, $length
-verdict-held = consumer { $name } got nothing { $length }, although the high watermark was ahead of it
-# $name, $partitions, $length
-verdict-held-in = consumer { $name } got nothing from { $partitions } { $length }, although the high watermark was ahead of it
-# $length, $from, $to
-verdict-for-once = for { $length }, from { $from } to { $to }
 # $length, $from
 verdict-for-the-rest = for { $length }, from { $from } to the end of the run
 # $length, $run, $count
@@ -2866,8 +2598,6 @@ verdict-for-often = for { $length } of { $run }, in { $count } outages
 verdict-for-up-to = for up to { $length }
 verdict-for-up-to-in-all = for up to { $length } in all
 verdict-longest = The longest outage: { $cause }
-# Deprecated: only programs written against 0.2.0 read it.
-verdict-explains = That explains { $count } of them. The others have another cause.
 # $outage, $count
 verdict-more-producers =
     { $count ->
@@ -3660,7 +3390,6 @@ chart-during = { $what } ({ $start } – { $end })
 chart-active-controller = Active controller
 chart-election = election
 chart-leaders = Leader of each partition
-chart-leaders-note = lighter: not the preferred leader
 chart-leaders-more = { $count } more partitions not shown
 chart-leader-count = Partitions led
 chart-replicas = Replicas of { $partition }
@@ -3815,7 +3544,6 @@ chart-mixed = { $count } changes
 
 chart-min-isr = min.insync.replicas
 chart-below-min = below min.insync.replicas: no acks=all writes
-chart-below-min-short = no acks=all writes
 chart-no-leader = no leader
 
 ## Charts: offsets
@@ -3830,7 +3558,6 @@ chart-committed = committed (high watermark)
 chart-committed-short = committed
 chart-leader-log-end = leader's log end
 chart-read-by = read by { $consumer }
-chart-not-yet-committed = not yet committed
 chart-up-to = up to { $count }
 chart-only = only { $brokers }
 chart-mark-lost = { $count } lost
@@ -3866,32 +3593,22 @@ chart-mark-share = { $harm }, { $count } here
 # $harm, $length
 chart-mark-time-share = { $harm }, { $length } here
 chart-mark-at-risk = { $count } at risk
-chart-mark-refused = { $count } refused
-chart-mark-timed-out = { $count } timed out
 chart-named-controller = controller { $id }
 chart-no-controller = no active controller, so no new leaders
     .short = no active controller
     .shorter = none
 chart-named-producer = producer { $name }
 chart-named-consumer = consumer { $name }
-chart-log-end-short = log end
 chart-no-writes = no writes for { $length }
 chart-no-reads = no reads for { $length }
-# $count, $length
-chart-no-writes-often = { $count } write outages, { $length }
-# $count, $length
-chart-no-reads-often = { $count } read outages, { $length }
 chart-overview = Partitions, worst first
 chart-rack = rack { $name }
-# $state, $count, $all
-chart-rack-partly = { $state }: { $count } of { $all }
 chart-partitions = { $count } partitions
 # $partition, $count
 chart-row-of = { $partition } and { $count } more
 # $health, $length
 chart-health-for = { $health } for { $length }
 chart-other-partitions = { $count } others
-chart-health-lost = records lost
 chart-health-no-leader = no working leader
 chart-health-stalled = replication stalled
 chart-health-stuck = high watermark stuck
@@ -3902,10 +3619,7 @@ chart-health-well = healthy
 ## Charts: consumer groups and retention
 ## "Committed" alone is about records. Of a group, always say "committed offset".
 
-chart-committed-records = committed records (high watermark)
-chart-records-not-committed = records not yet committed
 chart-groups = Consumer groups
-chart-groups-note = the coordinator, and the member that has this partition
 chart-groups-more = { $count } more not shown
 chart-group = group { $name }
 chart-group-offset = committed offset of { $group }
@@ -3928,7 +3642,6 @@ chart-rebalance = rebalance
 chart-log-start = log start offset
 chart-deleted = deleted by retention
 chart-last-stable = last stable offset
-chart-stable-short = stable
 chart-undecided = behind an open transaction
 chart-mark-aborted = { $count } aborted
 chart-mark-hanging = { $count } hanging
@@ -3947,7 +3660,6 @@ chart-waiting = no response
 ## Charts: messages between nodes
 
 chart-messages = { $partition }: messages between nodes
-chart-messages-note = faint: routine; dashed: held back or lost
 # $count, $held, $lost
 chart-messages-count = { $count } messages, { $held } held back, { $lost } lost.
 # $message, $from, $to, $sent, $ended
@@ -4034,20 +3746,6 @@ legend-harmed = records with another harm, which their label names
 legend-takes-writes = writes succeed; where nobody writes, every replica is in sync
 legend-mixed = more than there is room to draw
 legend-actions-heading = Faults and other actions
-legend-crash = a broker or client crashes or loses power
-legend-pause = a broker or client is paused
-legend-cut = a link is cut
-legend-slow = a link, a disk or a broker becomes slow
-legend-disk-fails = a disk fails or is wiped
-legend-start = a broker or client starts or resumes
-legend-heal = links are healed
-legend-disk-replaced = a disk is replaced by an empty one
-legend-stop = a broker or client is asked to shut down
-legend-elect = an election is requested
-legend-change = a setting, a topic or its replicas change
-legend-client = a client gets a command
-legend-several = several at once, in the colour of the most serious
-legend-lines-heading = Lines through all charts
 legend-fault-line = a fault
 legend-action-line = another action
 legend-isr-heading = In-sync replicas (ISR)
@@ -4057,17 +3755,11 @@ legend-below-min = fewer than min.insync.replicas: acks=all writes fail, and pro
 legend-offsets-heading = Offsets
 legend-high-watermark = high watermark (HW): all records below it are committed
 legend-log-end = end of a follower's log, where it differs from the leader's
-legend-log-end-down = end of a log while its broker is down
-legend-uncommitted = in the leader's log, not committed
 legend-removed = records removed from a log: truncated, or lost with power or disk
 legend-position = where a consumer reads next
 legend-position-other = another consumer
-legend-committed = committed records, up to the high watermark (HW)
 legend-leader-log-end = written: the end of the leader's log (LEO)
 legend-lost = acknowledged records that are lost
-legend-ghost = the same line in the earlier run
-legend-ghost-loss = records that the earlier run lost
-legend-parting = from here on the two runs differ
 legend-at-risk = acknowledged records that are at risk when the run ends
 legend-failed = a write was refused or timed out
 legend-controllers-heading = Controller
@@ -4077,7 +3769,6 @@ legend-outage = a client tried to write or read, and nothing got through
 legend-phase = a phase of an outage, with the number of its step in the story
 legend-log-start = log start offset: retention has deleted the records below it
 legend-last-stable = last stable offset: every transaction below it has ended, and read_committed stops there
-legend-undecided = replicated records that wait for the end of an open transaction
 legend-aborted = records of an aborted transaction: they stay in the log, and read_committed leaves them out
 legend-misdecided = records whose marker never comes, or that are visible although they weren't committed
 legend-reordered = records that were stored or processed after later ones
@@ -4096,10 +3787,7 @@ legend-member = the member that has this partition
 legend-rebalance = a rebalance: the group shares out its partitions again
 legend-health-no-leader = there is none, or it is down or paused
 legend-health-stalled = the high watermark is stuck, or too few replicas are in sync
-legend-health-waits = the partition works, but a producer's writes don't succeed
 legend-health-reduced = writes succeed, but not every replica is in sync
-legend-health-well = every replica is in sync
-legend-rack-down = brokers of a rack are down, paused or fenced
 legend-overview-heading = Overview: each row shows the worst of its partitions
 legend-chosen = the row of the partition whose charts are shown
 legend-producers-heading = Producers
@@ -4127,30 +3815,19 @@ legend-tail = latency: p99
 ## Moving records
 
 flow-producer = producer { $name }
-flow-producers = { $count } producers
-flow-no-producer = no producer
 flow-consumer = consumer { $name }
-flow-consumers = { $count } consumers
 flow-acknowledged = { $count } acknowledged
 flow-sent-without-acks = { $count } sent
-flow-waiting = { $count } waiting
-flow-refused = { $count } refused
 flow-all-partitions = (in all partitions)
 # $here, $all, $partition
 flow-keys = { $here } of { $all } keys in { $partition }
     .short = { $here } of { $all } keys
-flow-position = at offset { $offset }
 flow-behind = { $count } behind
 flow-lost = { $count } lost
 flow-log-end = log end { $offset }
 flow-unassigned = not a replica
 flow-topic-deleted = topic deleted
     .short = deleted
-flow-no-controller = no link to controller
-flow-no-zookeeper = no link to ZooKeeper
-flow-committed = { $offset } committed (high watermark)
-flow-uncommitted = pale: not committed
-flow-unit = 1 cell = { $count } records
 # $time, $what
 flow-at = At { $time }: { $what }
 flow-elected = broker { $id } became leader
@@ -4178,11 +3855,8 @@ flow-cut = The link between { $one } and { $other } is cut.
 flow-lost-so-far = Records lost so far: { $count }.
 # $one, $other
 flow-link = link { $one } ↔ { $other }
-flow-new-group = Add a consumer group
 flow-the-leader = leader
 flow-the-controller = controller
-flow-more-producers = { $count } more
-flow-more-readers = { $count } more that read
 # $count, $time
 flow-waiting-for = { $count } waiting, { $time }
     .short = { $count } waiting
@@ -4227,18 +3901,6 @@ flow-unclean = unclean election
 # $size, $minimum
 flow-too-few = { $size } in sync, acks=all needs { $minimum }
     .short = ISR { $size } < minimum { $minimum }
-flow-waits-for = can't commit without { $brokers }
-    .short = waits for { $brokers }
-flow-committed-short = { $offset } committed
-flow-log-ends = log end
-flow-without-replica = no replica on
-# $ids, $count
-flow-with-controllers =
-    { $count ->
-        [one] with controller { $ids }
-       *[other] with controllers { $ids }
-    }
-flow-controllers = controllers
 flow-elects = elects leaders
 flow-no-elections = no leader can be elected
     .short = no elections
@@ -4267,8 +3929,6 @@ flow-coordinator-away = coordinator { $id } doesn't respond
     .short = no coordinator
 # $skipped, $repeated
 flow-misread = { $skipped } skipped, { $repeated } repeated
-# $offset, $stable
-flow-stable = high watermark { $offset }, stable { $stable }
 flow-stable-said = Last stable offset: { $offset }.
 flow-transaction-open = transaction open
     .short = open
@@ -5678,53 +5338,24 @@ incident-lost = Committed records were lost in { $partitions }.
 incident-may-be-lost = Records may have been lost in { $partitions }.
 incident-no-loss = These logs show no loss of committed records.
 # $time, $what
-incident-first-read = First, at { $time }: { $what }.
-# $time, $what
-incident-first-by = First, by { $time }: { $what } (inferred).
-# $time, $what
 incident-happened = At { $time }, { $what }.
-# $time, $what
-incident-first-inferred = First, at about { $time }: { $what } (inferred).
-# $from, $to, $what
-incident-first-between = First, between { $from } and { $to }: { $what } (inferred).
-# $node, $partitions
-incident-out-before = Before the logs begin, { $node } had left the ISR of { $partitions }.
-incident-failed-over = { $partitions } had failed over to another leader by then.
 # $partitions, $length
 incident-leaderless = { $partitions } had no leader, { $length }.
 # $partitions, $length
 incident-no-working-leader = { $partitions } had no working leader, { $length } (inferred).
 # $partitions, $length
 incident-below-minimum = { $partitions } had fewer in-sync replicas than `min.insync.replicas`, { $length }.
-incident-for-up-to = for up to { $length } in all
-incident-for-as-far-as-shown = for { $length } as far as the logs show
 incident-for-a-time = for a time that the lines don't give
-# $partition, $failures
-incident-meanwhile = During the longest outage of { $partition }: { $failures }.
-# $what, $time
-incident-at = { $what } ({ $time })
-# $what, $time
-incident-at-about = { $what } (about { $time }, inferred)
-incident-line = line { $number }
 incident-lacks-servers = Can't tell whether records were lost: there is too little of the server.log of { $nodes }.
 incident-lacks-elections = Can't tell whether records were lost: the logs have no election of a leader. Add each broker's state-change.log.
 incident-lacks-changes = Can't tell whether records were lost: Highwater couldn't follow every change of leaders and ISRs. Each node's whole state-change.log may help, or a dump of the metadata log.
 incident-lacks-lines = Can't tell whether records were lost. The known lines show no loss, but Highwater can't judge some of the others.
 incident-lacks-failure = Can't tell whether records were lost: the logs don't say how { $node } failed. Add its older files.
-incident-not-understood = Warnings and errors that Highwater didn't understand: { $count }. They are listed below.
 # $time, $node, $partition, $to, $count
 incident-short-leader = At { $time }, { $node } became the leader of { $partition } with a log that ended at offset { $to }. At least { $count } later records were committed.
 # $topic, $factor, $brokers, $time
 incident-too-few-brokers = `{ $topic }` couldn't be created, last at { $time }: it needs { $factor } replicas, and the number of live brokers was { $brokers }. Start more brokers, or lower its replication factor.
-incident-no-commits = { $partitions } refused writes for want of in-sync replicas, so the consumer groups that it holds couldn't commit.
-# $node, $partition, $size, $limit
-incident-too-large = The log of { $partition } on { $node } refused a batch of { $size } bytes: its limit is { $limit }. Compare `message.max.bytes` on the brokers.
 incident-removed-nothing = The truncation of { $partition } removed nothing.
-incident-one-fits = Of the three faults that were replayed, one gives the changes in these logs: { $fault }.
-incident-several-fit = The logs don't say why. In a replay, each of these gives the same changes: { $faults }.
-# $from, $to
-incident-guess-link = no connection from { $from } to { $to }
-incident-guess-disk = a slow disk of { $nodes }
 # $node, $count
 incident-drops = { $node } dropped { $count } followers at once, so suspect that leader or the way to it
 # $node, $count
@@ -5755,7 +5386,6 @@ incident-after-crash = At { $time }, { $node } was back from a crash and became 
 incident-lost-offsets = At { $time }, { $node } truncated { $partition } to offset { $to }. At least { $count } of the removed records were committed.
 incident-uncommitted-cut = Replicas truncated { $partitions }. If the leader had acknowledged those records with acks=1, they are lost.
 incident-ends-leaderless = At the end of the logs, { $partitions } had no leader.
-incident-ends-led = At the end, each partition in these logs has a leader. If a client still can't write, look at the client: Highwater reads only the cluster's side, and simulates the Java client's logic.
 # $node, $partitions, $count
 incident-flapping = Flapping ISR: { $node } left the ISR of { $partitions } { $count } times in a row. It falls behind for longer than `replica.lag.time.max.ms`, and catches up again.
 # $node, $partitions, $count
@@ -5800,8 +5430,6 @@ incident-cut-off = { $node } kept running, but lost its session
 incident-lags = { $node } fell behind, and was dropped from an ISR
 incident-failed = { $node } had dropped out, and Highwater can't tell why
 # $what, $time
-incident-until = { $what }, until { $time }
-# $what, $time
 incident-as-early-as = { $what } (perhaps as early as { $time })
 incident-missing-node = There are no logs of { $nodes }.
 # $node, $length
@@ -5813,7 +5441,6 @@ incident-gaps = Changes of { $partitions } are missing or incomplete, first afte
 incident-no-minimum = `min.insync.replicas` of { $topics } is unknown. Add a server.properties, and the output of `kafka-topics --describe`.
 incident-anonymous = Lines that don't say which node wrote them: { $count }. Keep each node's files in a folder of its own.
 incident-damaged = { $file } breaks off. It was read up to there.
-incident-unreadable = { $file } breaks off before any known line
 incident-unused = Nothing was used from { $files }.
 # $real, $id
 incident-renumbered = Charts and changes show broker { $real } as { $id }: its own id is too large.
@@ -5841,13 +5468,8 @@ incident-not-reproduced = not reproduced
 incident-as-script = { $name } has logs, so this is their replay. To see it, run: { $command }
 # $name, $command
 incident-not-a-setup = { $name } has logs. To see what happened, run: { $command }
-incident-whole = Whole incident
-incident-title = What happened?
-incident-never-below = No partition is known to have been below `min.insync.replicas`.
 incident-play-again = Play it again as a script
-incident-no-replay = These lines give no partition's leader and ISR together, so there is nothing to play.
 incident-show-example = Open the example
-incident-show-moment = Show this moment in the charts
 incident-more-in-page = Not shown: { $count } more. `highwater incident --all` lists them.
 incident-nothing-in-page = None of these lines is one that Highwater knows. Add server.log, state-change.log and controller.log of each node.
 # $time, $what, $error
@@ -6099,8 +5721,6 @@ drill-not-read = Not read, although they mention Kafka
 drill-steps = Further steps, in this order
 drill-patch = The changes
 drill-no-edits = There is nothing to edit.
-drill-paste-more = Paste another file here, such as a producer's settings
-drill-play = See it happen
 drill-add-msk-configuration = In { $file }, give the cluster an MSK configuration with:
 drill-other-encoding = `git apply` may refuse { $file } for its encoding. Save it as UTF-8 without a BOM and run this again, or change it by hand.
 drill-apply-elsewhere = The files are outside this folder. Apply this diff with `{ $command }`.
@@ -6340,7 +5960,6 @@ link-truncated = its end is missing
 link-damaged = it was changed on the way
 link-not-text = it contains something that is not text
 link-script-too-long = the script is too long for a link: the limit is 1 MB
-link-not-faithful = the link would not open the same script. Please report this script
 link-secret-masked = { $place }: a password or a key is replaced by `***` in the link
 unreadable-too-large = it is larger than the limit of { $mebibytes } MiB
 unreadable-too-large-help = check that it is the right file
@@ -6478,7 +6097,6 @@ open-stop = Press Ctrl+C to stop.
 open-copied = Another program has changed { $file }. Your version is now in { $copy }.
 # $file, $copy
 open-copied-read-only = { $file } is read-only. Your version is now in { $copy }.
-open-not-saved = Can't save { $file }. This browser keeps your script. Check that “highwater open” still runs: its terminal says more.
 
 ## Lessons: answers to choose from
 

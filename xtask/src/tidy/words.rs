@@ -6,8 +6,6 @@ use std::collections::BTreeSet;
 
 /// The texts in English; the build holds the other languages to them.
 const TEXTS: &str = "crates/words/texts/en.ftl";
-/// The texts that stay for other programs.
-const PUBLIC: &str = "crates/words/texts/public.txt";
 
 /// Tables whose rows name texts: a row about `min.insync.replicas` shows
 /// `setting-min-insync-replicas`, one about `compare` shows `preset-compare-title`.
@@ -35,9 +33,6 @@ pub fn problems(files: &[File]) -> Vec<Problem> {
     let texts = files.iter().filter(|file| file.path == TEXTS).flat_map(|file| file.text.lines());
     let named = (1..).zip(texts).filter_map(|(line, text)| Some((line, id(text)?)));
     let named = named.filter(|(_, id)| !BY_NAME.iter().any(|part| id.starts_with(part)));
-    let public = files.iter().filter(|file| file.path == PUBLIC).flat_map(|it| it.text.lines());
-    let public: BTreeSet<&str> = public.collect();
-    let named = named.filter(|(_, id)| !public.contains(&*format!("{id} retired")));
     let unread = named.filter(|(_, id)| {
         let field = id.split_once('-').map_or("", |(_, name)| name).replace('-', "_");
         let row =
@@ -49,10 +44,7 @@ pub fn problems(files: &[File]) -> Vec<Problem> {
         !is_named && !rows.contains(&letters(row.unwrap_or(&field)))
     });
     let problem = |(line, id): (_, &str)| {
-        let message = match public.contains(id) {
-            true => format!("nothing shows {id}: write `retired` after it in {PUBLIC}"),
-            false => format!("nothing shows {id}: remove it from every language"),
-        };
+        let message = format!("nothing shows {id}: remove it from every language");
         Problem { file: TEXTS.to_owned(), line, message }
     };
     unread.map(problem).collect()

@@ -14,7 +14,7 @@ use highwater_protocol::{PartitionId, Time};
 use highwater_sim::{History, Run};
 use highwater_words::Lang;
 
-/// Internal: the parts of the charts that react, or that follow the clock.
+/// The parts of the charts that react, or that follow the clock.
 #[derive(Clone, Debug, Default)]
 pub struct Overlay {
     pub faults: Vec<FaultName>,
@@ -27,7 +27,7 @@ pub struct Overlay {
     pub(super) values: Vec<(Rect, Value, Lang)>,
 }
 
-/// Internal: the tick and the name of the actions at one place of the time axis.
+/// The tick and the name of the actions at one place of the time axis.
 #[derive(Clone, PartialEq, Debug)]
 pub struct FaultName {
     pub rect: Rect,
@@ -109,8 +109,7 @@ impl Chart {
         }
     }
 
-    /// Internal: where the line of a clock is left out: at labels, and in the rows of titles.
-    #[doc(hidden)]
+    /// Where the line of a clock is left out: at labels, and in the rows of titles.
     pub fn clock_gaps(&self) -> Vec<Rect> {
         let plot = self.plot();
         let each = self.items.iter().filter_map(|item| {

@@ -7,7 +7,7 @@ use highwater_protocol::Time;
 use highwater_sim::PartitionHistory;
 use highwater_sim::ledger::Interval;
 
-/// Internal: the label of a loss.
+/// The label of a loss.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Zoom {
     pub rect: Rect,

@@ -21,9 +21,8 @@ pub(super) const TOLD_MAX: usize = 3;
 const TWO_LINES: f64 = 760.0;
 
 impl ClusterPicture {
-    /// Internal: the caption, for a page that shows it by itself. Before anything has happened, its
-    /// text is empty.
-    #[doc(hidden)]
+    /// The caption, for a page that shows it by itself. Before anything has happened, its text is
+    /// empty.
     pub fn caption(&self, time: Time, motion: &Motion) -> Caption {
         self.caption_within(time, motion, |text| Pen::new("").width(text) <= TWO_LINES)
     }
@@ -109,9 +108,7 @@ impl ClusterPicture {
         })
     }
 
-    /// Internal: the instant whose caption tells most of what happened after one time and up to
-    /// another.
-    #[doc(hidden)]
+    /// The instant whose caption tells most of what happened after one time and up to another.
     pub fn news(&self, after: Time, until: Time) -> Option<Time> {
         let new = self.moments.iter().filter(|moment| after < moment.time && moment.time <= until);
         let gravest = new.max_by_key(|moment| moment.gravity)?.time;

@@ -27,8 +27,7 @@ impl ClusterPicture {
         scene(self.draw(run, &layout, (time, motion), still), &layout, time).svg
     }
 
-    /// Internal: the same without a caption, and with what can be clicked.
-    #[doc(hidden)]
+    /// The same without a caption, and with what can be clicked.
     pub fn render(
         &self,
         run: &Run,
@@ -41,8 +40,7 @@ impl ClusterPicture {
         scene(self.draw(run, &layout, (time, motion), still), &layout, time)
     }
 
-    /// Internal: the chosen partition beside that of an earlier run, each below its heading.
-    #[doc(hidden)]
+    /// The chosen partition beside that of an earlier run, each below its heading.
     #[expect(clippy::too_many_arguments, reason = "those of `scene`, and the other run")]
     pub fn render_beside(
         &self,
@@ -81,9 +79,8 @@ impl ClusterPicture {
         scene(canvas.drawing, &layout, time)
     }
 
-    /// Internal: the logs without the cards, as high as they need to be. With `is_tail`, their tips
-    /// get all the cells that there is room for.
-    #[doc(hidden)]
+    /// The logs without the cards, as high as they need to be. With `is_tail`, their tips get all
+    /// the cells that there is room for.
     pub fn render_logs(
         &self,
         run: &Run,
@@ -99,20 +96,17 @@ impl ClusterPicture {
         scene(self.draw_on(canvas, run, &layout, when), &layout, when.0)
     }
 
-    /// Internal: the height at which nothing gives way in this width.
-    #[doc(hidden)]
+    /// The height at which nothing gives way in this width.
     pub fn natural_height(&self, run: &Run, width: u32) -> u32 {
         Layout::heights(&self.needs(run, false), width.into()).1 as u32
     }
 
-    /// Internal: the least height in this width.
-    #[doc(hidden)]
+    /// The least height in this width.
     pub fn least_height(&self, run: &Run, width: u32) -> u32 {
         Layout::heights(&self.needs(run, false), width.into()).0 as u32
     }
 
-    /// Internal: the least and the natural height of [`ClusterPicture::render_beside`].
-    #[doc(hidden)]
+    /// The least and the natural height of [`ClusterPicture::render_beside`].
     pub fn heights_beside(
         &self,
         run: &Run,

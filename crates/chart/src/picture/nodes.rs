@@ -7,8 +7,7 @@ use highwater_sim::schedule::Endpoint;
 use highwater_sim::{Process, Run};
 
 impl ClusterPicture {
-    /// Internal: what a node is called, such as `broker 1`.
-    #[doc(hidden)]
+    /// What a node is called, such as `broker 1`.
     pub fn name_of(&self, run: &Run, node: Node) -> String {
         let (names, words, schedule) = (super::names(run, self.lang), self.words(), run.schedule());
         match node {

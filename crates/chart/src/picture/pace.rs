@@ -91,8 +91,7 @@ impl Pace {
         Micros(self.rate.saturating_mul(GLIMPSE) / SECOND)
     }
 
-    /// Internal: a rate that nothing slows down.
-    #[doc(hidden)]
+    /// A rate that nothing slows down.
     pub fn steady(rate: u64) -> Pace {
         Pace::at(&[], Time::ZERO, rate)
     }

@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: a choice of the parts of the cluster's picture,
-//! for a text that explains one word after the other.
+//! A choice of the parts of the cluster's picture, for a text that explains one word after the
+//! other.
 
 use highwater_words::{Lang, texts};
 

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: where playing rests after a reader's action,
-//! and how it hurries there.
+//! Where playing rests after a reader's action, and how it hurries there.
 
 use super::ClusterPicture;
 use super::moments::{Gravity, Moment};
@@ -26,7 +25,6 @@ pub enum Promise {
 
 impl ClusterPicture {
     /// The instant that keeps a promise made at `from`; `None` if nothing comes of it.
-    #[doc(hidden)]
     pub fn kept_at(&self, run: &Run, promise: Promise, from: Time) -> Option<Time> {
         let later = || self.moments.iter().filter(|moment| moment.time >= from);
         let first =
@@ -56,7 +54,6 @@ impl ClusterPicture {
     }
 
     /// While nothing happens on the way to `end`: the rate at which to play, and until when.
-    #[doc(hidden)]
     pub fn hurry(&self, time: Time, (start, end): (Time, Time)) -> Option<(u64, Time)> {
         let turns = self.moments.iter().filter(|it| it.gravity > Gravity::Note).map(|it| it.time);
         let from = turns.clone().filter(|it| *it <= time).fold(start, Time::max) + TRAIL;

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: the picture of the cluster for a page on which
-//! its parts can be clicked.
+//! The picture of the cluster for a page on which its parts can be clicked.
 
 use crate::claims::Claim;
 use crate::cover::Severity;

@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: a partition's run message by message, with a
-//! sentence for each step. Where many records are under way at once, the steps stay with one.
+//! A partition's run message by message, with a sentence for each step. Where many records are
+//! under way at once, the steps stay with one.
 
 use super::ClusterPicture;
 use super::rendered::Party;
@@ -72,7 +72,6 @@ fn growths(
 
 impl ClusterPicture {
     /// The step after another one, or the one before it; `None` if there is none.
-    #[doc(hidden)]
     pub fn step(&self, run: &Run, from: &Step, forwards: bool) -> Option<Step> {
         let (mut around, reach) = (from.time, self.chosen().traffic.stretch);
         loop {
@@ -216,7 +215,6 @@ impl ClusterPicture {
     }
 
     /// What a record is called, such as `record 7 of web`.
-    #[doc(hidden)]
     pub fn record_name(&self, run: &Run, record: Option<RecordBatch>, offset: Offset) -> String {
         let producer = record.and_then(|record| run.producer_index(record.producer));
         match (record.map(|own| (own.kind, own.first_value)), producer) {

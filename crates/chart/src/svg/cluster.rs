@@ -21,8 +21,7 @@ pub(crate) fn rules(theme: Theme) -> String {
     colours(theme == Theme::Dark).iter().fold(rules.to_owned(), put)
 }
 
-/// Internal: the cluster in the width and language of `options`, as high as it needs to be.
-#[doc(hidden)]
+/// The cluster in the width and language of `options`, as high as it needs to be.
 pub fn cluster(
     (flow, run): (&ClusterPicture, &Run),
     time: Time,
@@ -36,8 +35,7 @@ pub fn cluster(
     styled(&picture, id, options.language, theme)
 }
 
-/// Internal: a picture with its styles. A line break follows its first tag.
-#[doc(hidden)]
+/// A picture with its styles. A line break follows its first tag.
 pub fn styled(picture: &str, id: &str, language: Lang, theme: Theme) -> String {
     // The label of the first tag can have line breaks, but no `>`.
     let (root, body) = picture.split_once(">\n").unwrap_or_default();

@@ -6,7 +6,7 @@ use highwater_words::Lang;
 
 const HEIGHT: f64 = 22.0;
 
-/// Internal: the charts or the cluster as a document, with a line below that says it is simulated.
+/// The charts or the cluster as a document, with a line below that says it is simulated.
 pub fn with_origin(svg: &str, theme: Theme, lang: Lang) -> String {
     with_line(svg, theme, &highwater_words::tour(lang).simulated("Highwater"))
 }

@@ -16,7 +16,7 @@ const GAP: f64 = 8.0;
 /// Narrower runs stand below each other.
 const PANE_MIN: u32 = 330;
 
-/// Internal: one run of a figure, at one instant.
+/// One run of a figure, at one instant.
 pub struct Still {
     /// Empty for an only run.
     pub heading: String,
@@ -28,7 +28,7 @@ pub struct Still {
     pub time: Time,
 }
 
-/// Internal: a document with these runs, side by side where the width is enough.
+/// A document with these runs, side by side where the width is enough.
 pub fn figure(panes: &[Still], options: &Options) -> String {
     let width = options.width.clamp(Options::WIDTH_MIN, Options::WIDTH_MAX);
     let share = width / panes.len().max(1) as u32;

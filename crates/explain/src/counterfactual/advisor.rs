@@ -71,8 +71,7 @@ impl Advisor {
         Advisor::from_reasons(text, plan, before, &why)
     }
 
-    /// Internal: the same for the run of a verdict.
-    #[doc(hidden)]
+    /// The same for the run of a verdict.
     pub fn of(text: &str, plan: &Plan, verdict: &crate::Verdict<'_>) -> Advisor {
         let why = verdict.why();
         let before =
@@ -152,8 +151,7 @@ impl Advisor {
         &self.advice
     }
 
-    /// Internal: a copy that has what was found, and tries nothing more.
-    #[doc(hidden)]
+    /// A copy that has what was found, and tries nothing more.
     pub fn findings(&self) -> Advisor {
         Advisor {
             advice: self.advice.clone(),

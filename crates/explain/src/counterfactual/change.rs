@@ -59,7 +59,6 @@ pub enum Change {
     /// More replicas of `__consumer_offsets`, on these brokers.
     OffsetsReplicas { before: u16, factor: u16, brokers: Vec<u16> },
     /// Something else that people do.
-    #[doc(hidden)]
     Measure(Measure),
 }
 

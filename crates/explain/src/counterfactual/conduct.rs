@@ -8,8 +8,6 @@ use super::Burden;
 use crate::message::figures::short_instant;
 use crate::why::Bug;
 
-/// Internal, and no part of the released interface.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Rewrite {
     pub(super) conduct: Conduct,

@@ -25,11 +25,9 @@ pub struct Figures {
     /// How long writes can be expected to wait under the run's failures.
     #[deprecated(since = "0.2.0", note = "`ProducerFigures::waited` is zero for a harmless wait")]
     pub patience: Micros,
-    /// Internal: the figures of `diff`, from which advice is worded.
-    #[doc(hidden)]
+    /// The figures of `diff`, from which advice is worded.
     pub tally: Tally,
-    /// Internal: the records that each throttled replica lacks at the end.
-    #[doc(hidden)]
+    /// The records that each throttled replica lacks at the end.
     pub throttled: Vec<(PartitionId, u64)>,
 }
 
@@ -89,7 +87,6 @@ pub struct GroupFigures {
     /// Inputs that were processed and aren't in its output, and those that are there again.
     pub unwritten: u64,
     pub written_again: u64,
-    #[doc(hidden)]
     pub behind: u64,
 }
 
@@ -102,8 +99,7 @@ impl Figures {
         Figures::assessed(run, outcome, ledger, &Assessment::of(run, ledger))
     }
 
-    /// Internal: the same for a run that has been assessed.
-    #[doc(hidden)]
+    /// The same for a run that has been assessed.
     pub fn assessed(
         run: &Run,
         outcome: &Outcome,

@@ -11,8 +11,6 @@ use highwater_sim::schedule::TimedAction;
 use highwater_sim::{Action, ActionKind};
 use highwater_words::{AdviceTexts, Lang};
 
-/// Internal, and no part of the released interface.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Measure {
     /// A rolling restart that waits for the ISR, in place of these brokers' stops and starts.

@@ -18,8 +18,6 @@ use crate::why::Why;
 /// A setting is a cause if another value takes at least one part in this many of a harm away.
 const SHARE: u64 = 5;
 
-/// Internal, and no part of the released interface.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ProvedSetting {
     pub kind: Kind,
@@ -28,8 +26,7 @@ pub struct ProvedSetting {
     pub tried: String,
 }
 
-/// Internal: for each of these kinds of harm.
-#[doc(hidden)]
+/// For each of these kinds of harm.
 pub fn proved_settings(why: &Why<'_>, kinds: &[Kind]) -> Vec<ProvedSetting> {
     let harms: Vec<Harm> =
         why.assessment().harms.iter().filter(|own| kinds.contains(&own.kind)).cloned().collect();

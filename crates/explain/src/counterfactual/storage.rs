@@ -16,8 +16,7 @@ const DELETE_DELAY: &str = "file.delete.delay.ms";
 /// Since 4.0, Kafka takes no smaller segments (KIP-1030).
 const SEGMENT_LEAST: u64 = 1 << 20;
 
-/// Internal, and no part of the released interface. Sizes are bytes.
-#[doc(hidden)]
+/// Sizes are bytes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Remedy {
     LargerDisks(u64),

@@ -61,8 +61,7 @@ impl Advisor {
         !trial.weakens_durability || trial.changes[0].is_usual(&self.schedule)
     }
 
-    /// Internal: whether the first piece of advice can no longer change.
-    #[doc(hidden)]
+    /// Whether the first piece of advice can no longer change.
     pub fn knows_first(&self) -> bool {
         let is_done = |kind| self.advice()[self.current..].iter().all(|it| it.harm.kind != kind);
         // `None` for an edit that can't be the first.
@@ -88,8 +87,7 @@ impl Advisor {
         matches!(self.opening, Some(Opening::Normal(Normal { is_all: true, .. })))
     }
 
-    /// Internal: whether nothing should be changed.
-    #[doc(hidden)]
+    /// Whether nothing should be changed.
     pub fn is_normal(&self) -> bool {
         self.is_only_normal() && self.last_state.is_well()
     }
@@ -98,8 +96,7 @@ impl Advisor {
         self.advice().first().is_some_and(|first| first.harm.kind == advice.harm.kind)
     }
 
-    /// Internal: the edits to advise. Trials only drop those that don't reduce their harm.
-    #[doc(hidden)]
+    /// The edits to advise. Trials only drop those that don't reduce their harm.
     pub fn recommended(&self) -> Vec<(&Advice, &Trial)> {
         let singles = self.edits.iter().filter_map(|(kind, edit)| self.trial_of(*kind, edit));
         let mut all = Vec::from_iter(singles.filter(|(_, trial)| trial.helps != Helps::Not));
@@ -138,8 +135,7 @@ impl Advisor {
         listed
     }
 
-    /// Internal: the first edit, if it is a lasting cure that weakens nothing.
-    #[doc(hidden)]
+    /// The first edit, if it is a lasting cure that weakens nothing.
     pub fn first_fix(&self) -> Option<(&Advice, &Trial)> {
         self.recommended()
             .into_iter()
@@ -147,9 +143,8 @@ impl Advisor {
             .filter(|(advice, trial)| !self.is_only_normal() && advice.is_fixed_by(trial))
     }
 
-    /// Internal: the short advice, one piece a line. The first line is about the harms of line one.
-    /// Empty if the run has nothing to advise on.
-    #[doc(hidden)]
+    /// The short advice, one piece a line. The first line is about the harms of line one. Empty if
+    /// the run has nothing to advise on.
     pub fn summary(&self, writer: &AdviceWriter<'_>) -> Vec<String> {
         let mut listed = self.recommended();
         let piece = |(advice, trial): (&Advice, &Trial)| writer.piece(self.advice(), advice, trial);

@@ -78,14 +78,6 @@ impl Names {
         Names { texts: texts(lang), lang, roster }
     }
 
-    /// Fills in a raw template.
-    #[deprecated(note = "call the text's method, which takes one parameter per variable")]
-    #[expect(deprecated, reason = "it is deprecated along with `fill`")]
-    pub fn say(&self, template: &str, values: &[&dyn Say]) -> String {
-        let values: Vec<String> = values.iter().map(|value| value.say(self)).collect();
-        highwater_words::fill(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
-    }
-
     /// A node, within a sentence: `the controller`.
     pub fn node(&self, node: NodeId) -> String {
         self.named(node, self.texts.controller, self.texts.administrator)

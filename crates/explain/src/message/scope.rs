@@ -21,7 +21,6 @@ fn listed(names: &[String], lang: Lang) -> String {
 
 impl Assessment {
     /// The first line of the verdict: the worst news, and what became of the data.
-    #[doc(hidden)]
     pub fn first_line(&self, lang: Lang) -> String {
         let t = texts(lang);
         let first = self.first();

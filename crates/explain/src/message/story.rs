@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: the one story of a run, which the tool, the
-//! page, figures and JSON all print. It selects from the diagnosis, and words that.
+//! The one story of a run, which the tool, the page, figures and JSON all print. It selects from
+//! the diagnosis, and words that.
 
 mod absorption;
 mod events;

@@ -29,8 +29,7 @@ impl Sentences {
         }
     }
 
-    /// Internal: who waited for what in a phase, and how that ended.
-    #[doc(hidden)]
+    /// Who waited for what in a phase, and how that ended.
     pub fn phase(&self, told: &ToldPhase) -> String {
         let t = self.story();
         let error = |error: &ErrorCode| match told
@@ -201,8 +200,7 @@ impl Sentences {
         }
     }
 
-    /// Internal: a stage in the life of records, or a decision.
-    #[doc(hidden)]
+    /// A stage in the life of records, or a decision.
     pub fn stage(&self, stage: &Stage) -> String {
         self.stages(std::slice::from_ref(stage))
     }

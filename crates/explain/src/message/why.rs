@@ -61,15 +61,13 @@ impl Sentences {
         self.explained(explanation, values, None)
     }
 
-    /// Internal: the same, and for a harm with the reason that the diagnosis has.
-    #[doc(hidden)]
+    /// The same, and for a harm with the reason that the diagnosis has.
     pub fn diagnosed(&self, why: &Why<'_>, Group { explanation, values }: &Group) -> Vec<String> {
         let reason = StoryWriter::new(why, self).reason_for_subject(&explanation.subject);
         self.explained(explanation, values, reason)
     }
 
-    /// Internal: only that reason. An election or a change of an ISR has its gist.
-    #[doc(hidden)]
+    /// Only that reason. An election or a change of an ISR has its gist.
     pub fn main_reason(&self, why: &Why<'_>, explanation: &Explanation) -> String {
         let reason = StoryWriter::new(why, self).reason_for_subject(&explanation.subject);
         reason.unwrap_or_else(|| self.gist(explanation))

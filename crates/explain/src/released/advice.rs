@@ -35,46 +35,30 @@ pub enum HarmKind {
     /// Inputs of a group are in its output more than once.
     WrittenAgain,
     /// A group doesn't keep up.
-    #[doc(hidden)]
     Behind,
     /// Acknowledged records were aborted against their application's will.
-    #[doc(hidden)]
     Aborted,
     /// Throttled replicas lack records at the end. It is the harm of the first such partition.
-    #[doc(hidden)]
     Throttled,
     // The others are the ledger's kinds of the same names.
-    #[doc(hidden)]
     Diverged,
-    #[doc(hidden)]
     Missed,
-    #[doc(hidden)]
     NeverRead,
-    #[doc(hidden)]
     MemberFailed,
-    #[doc(hidden)]
     ProducerFailed,
-    #[doc(hidden)]
     ProcessedOutOfOrder,
-    #[doc(hidden)]
     ReadAborted,
-    #[doc(hidden)]
     OffsetWentBack,
-    #[doc(hidden)]
     OffsetBeyondEnd,
-    #[doc(hidden)]
     ReadAndGone,
-    #[doc(hidden)]
     ProcessedAndGone,
-    #[doc(hidden)]
     Unfinished,
 }
 
 macro_rules! conversions {
     ($($same:ident)*) => {
         impl HarmKind {
-            /// Internal: the advice against a kind of the ledger's.
-            #[doc(hidden)]
+            /// The advice against a kind of the ledger's.
             pub fn against(kind: Kind) -> HarmKind {
                 match kind {
                     Kind::Writes | Kind::Slow => HarmKind::Waited,

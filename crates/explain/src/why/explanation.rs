@@ -484,16 +484,12 @@ named! {
         /// The administrator set `min.insync.replicas`, and that empties the ELR (R6.34).
         ElrCleared,
         /// A write found no room; the logs stay (R8.14).
-        #[doc(hidden)]
         DiskFull { broker: NodeId, by_logs: bool },
         /// After an unclean stop, a broker had to reread so many bytes (R8.4).
-        #[doc(hidden)]
         LogsRecovered { broker: NodeId, bytes: u64 },
         /// A throttle of so many bytes a second held a replica back (R3.21).
-        #[doc(hidden)]
         Throttled { replica: NodeId, rate: u64 },
         /// A phase of a wait.
-        #[doc(hidden)]
         Phase(Box<super::ToldPhase>),
     }
 }

@@ -224,8 +224,7 @@ impl Why<'_> {
         Group { explanation: self.explain(&whole), values }
     }
 
-    /// Internal: the same with waits only as phases.
-    #[doc(hidden)]
+    /// The same with waits only as phases.
     pub fn tell_group(&self, subject: &Subject) -> Group {
         let (whole, values) = self.whole(subject);
         Group { explanation: self.tell(&whole), values }

@@ -59,10 +59,8 @@ pub enum FaultKind {
     Wiped(NodeId),
     LostTail(NodeId),
     LogDirFailed(NodeId),
-    #[doc(hidden)]
     DiskFilled(NodeId),
     /// Each record takes it so long.
-    #[doc(hidden)]
     SlowConsumer(NodeId, Micros),
 }
 

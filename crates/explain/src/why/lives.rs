@@ -195,7 +195,6 @@ pub(super) fn records_of(ledger: &Ledger) -> impl Iterator<Item = (usize, &Recor
 
 impl Why<'_> {
     /// The stages of the producers' records that have a harm, in order of time.
-    #[doc(hidden)]
     pub fn life(&self, ledger: &Ledger, kind: Kind) -> Vec<Stage> {
         let has_it =
             |(producer, records): &(usize, &RecordRun)| kind.selects(self.run, *producer, records);
@@ -203,7 +202,6 @@ impl Why<'_> {
     }
 
     /// The same stages for some records of a producer, with every harm that they have.
-    #[doc(hidden)]
     pub fn life_of_records(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
         let all = [Kind::Lost, Kind::AtRisk, Kind::Failed, Kind::Duplicated, Kind::Reordered];
         let own = all.into_iter().filter(|kind| kind.selects(self.run, producer, records));

@@ -120,7 +120,6 @@ impl Why<'_> {
         known.get(&outage).cloned().unwrap_or_default()
     }
 
-    #[doc(hidden)]
     pub fn told(&self, outage: Outage, phases: Vec<Phase>) -> Vec<ToldPhase> {
         let mut earlier = Vec::new();
         let tell = |phase: Phase| {

@@ -124,7 +124,6 @@ pub enum What {
     OffsetBeyondEnd { group: GroupId, committed: Offset, end: Offset },
     /// Records were reordered, or something went wrong with their transaction or with an output.
     /// Those that are [`Kind::Lost`] are hidden. The client is their producer, or else a member.
-    #[doc(hidden)]
     Delivery { kind: Kind, client: NodeId, group: Option<GroupId>, records: u64 },
 }
 

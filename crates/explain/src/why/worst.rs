@@ -13,7 +13,6 @@ pub struct Harm(Option<Reverse<Rank>>, u64);
 
 impl Subject {
     /// The harms that it can be a part of. If there are any, trials choose the faults to name.
-    #[doc(hidden)]
     pub fn harms(&self) -> Vec<Kind> {
         self.share().0
     }
@@ -62,7 +61,6 @@ impl Why<'_> {
     }
 
     /// What explains the first harm of line one best.
-    #[doc(hidden)]
     pub fn first_subject(&self) -> Option<&Subject> {
         self.subject_of(&self.assessment().stated().next()?.impact)
     }
@@ -112,7 +110,6 @@ impl Why<'_> {
 }
 
 impl Harm {
-    #[doc(hidden)]
     pub fn kind(self) -> Option<Kind> {
         self.0.map(|Reverse(rank)| rank.1)
     }

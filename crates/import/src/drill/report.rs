@@ -22,7 +22,6 @@ pub struct DrillReport {
     /// What is missing for an answer, and how to get it.
     pub cannot_tell: Vec<String>,
     /// What was left open. As a baseline, this report accepts it.
-    #[doc(hidden)]
     pub doubts: Vec<DrillDoubt>,
     /// Further files that mention Kafka and weren't read. No unsafe setting was seen in them.
     pub not_read: Vec<String>,
@@ -35,7 +34,6 @@ pub struct DrillReport {
     /// What was read, in a few words.
     pub setup: String,
     /// For a pass, the topics that it covers and what code can change, as sentences.
-    #[doc(hidden)]
     pub covers: Vec<String>,
     /// One for each cause, the worst first.
     pub findings: Vec<DrillFinding>,
@@ -63,7 +61,6 @@ pub enum DrillResult {
 }
 
 /// Something that keeps a drill from passing, without its line.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
@@ -183,9 +180,7 @@ pub enum DrillCause {
     SameRack,
     TooManyDown,
     StuckPlan,
-    #[doc(hidden)]
     UnknownVoters,
-    #[doc(hidden)]
     OutsideVolume,
 }
 

@@ -7,7 +7,7 @@ const AROUND: u32 = 30;
 /// Of a longer line, only the start.
 const BYTES_MAX: usize = 2_000;
 
-/// Internal: some lines of a file, with their numbers.
+/// Some lines of a file, with their numbers.
 pub struct Quote {
     file: String,
     line: u32,
@@ -27,8 +27,7 @@ impl Quote {
 }
 
 impl Reader {
-    /// Internal: a reader that only looks for a line. `file` is named as in a report.
-    #[doc(hidden)]
+    /// A reader that only looks for a line. `file` is named as in a report.
     pub fn quoting(file: &str, line: u32) -> Reader {
         let mut reader = Reader::default();
         reader.entries.quote =
@@ -36,13 +35,11 @@ impl Reader {
         reader
     }
 
-    /// Internal: whether the rest of the file needn't be pushed.
-    #[doc(hidden)]
+    /// Whether the rest of the file needn't be pushed.
     pub fn has_quote(&self) -> bool {
         self.entries.quote.as_ref().is_some_and(|quote| quote.is_whole)
     }
 
-    #[doc(hidden)]
     pub fn into_quote(mut self) -> Option<Quote> {
         self.close();
         self.entries.quote

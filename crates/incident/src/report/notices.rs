@@ -10,7 +10,6 @@ use serde::Serialize;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
-#[doc(hidden)]
 pub struct NoticeReport {
     /// `error`, `warning`, or `info` for an error that was logged below those levels.
     pub level: String,
@@ -42,7 +41,6 @@ pub struct NoticeReport {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
-#[doc(hidden)]
 pub struct QuoteReport {
     /// Its message. A long one lacks its middle.
     pub text: String,

@@ -492,9 +492,7 @@ impl Broker {
         all.any(|state| state.partition == id && state.is_in_sync != Some(true))
     }
 
-    /// Internal: a follower's fetch, or the pause before it. `None` if it doesn't follow this
-    /// leader.
-    #[doc(hidden)]
+    /// A follower's fetch, or the pause before it. `None` if it doesn't follow this leader.
     pub fn fetch_wait(&self, partition: PartitionId, leader: NodeId, now: Time) -> Option<Wait> {
         let config = &self.known.config;
         self.fetchers.iter().filter(|fetcher| fetcher.leader() == leader).find_map(|fetcher| {

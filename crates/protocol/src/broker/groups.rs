@@ -75,9 +75,8 @@ impl Broker {
         self
     }
 
-    /// Internal: when the session of a consumer ends, and how long a session lasts. `None` if this
-    /// broker coordinates no such member, or if the member needs no heartbeats just now.
-    #[doc(hidden)]
+    /// When the session of a consumer ends, and how long a session lasts. `None` if this broker
+    /// coordinates no such member, or if the member needs no heartbeats just now.
     pub fn member_session(&self, consumer: NodeId) -> Option<(Time, Micros)> {
         let shards = &self.coordinator.as_ref()?.shards;
         shards
@@ -421,8 +420,7 @@ impl Broker {
         Ok(shards().flat_map(|shard| &shard.state.groups).filter_map(Group::describe).collect())
     }
 
-    /// Internal: see [`Group::waits`].
-    #[doc(hidden)]
+    /// See [`Group::waits`].
     pub fn group_waits(&self, id: GroupId, partition: PartitionId) -> Vec<Wait> {
         let shards = self.coordinator.iter().flat_map(|own| &own.shards);
         let group = shards.flat_map(|shard| &shard.state.groups).find(|group| group.id == id);

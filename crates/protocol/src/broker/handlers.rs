@@ -310,8 +310,7 @@ impl Broker {
         1 + u64::from(self.partition(partition).is_some_and(flushes))
     }
 
-    /// Internal: the slow work on a request of the peer, or on a response from it.
-    #[doc(hidden)]
+    /// The slow work on a request of the peer, or on a response from it.
     pub fn work_wait(&self, peer: NodeId) -> Option<Wait> {
         let handlers = self.handlers.as_ref()?;
         handlers

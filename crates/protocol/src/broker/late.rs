@@ -51,8 +51,7 @@ impl Broker {
         self.set(Timer::Sending, next);
     }
 
-    /// Internal: the records of the answers that wait to be sent.
-    #[doc(hidden)]
+    /// The records of the answers that wait to be sent.
     pub fn unsent_records(&self) -> impl Iterator<Item = &RecordBatch> {
         self.sending.iter().flat_map(|late| &late.partitions).flat_map(|answer| &answer.records)
     }

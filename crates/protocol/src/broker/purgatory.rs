@@ -213,8 +213,7 @@ impl Broker {
         self.set(Timer::Purgatory, next);
     }
 
-    /// Internal: the write to another partition by which a connection is muted.
-    #[doc(hidden)]
+    /// The write to another partition by which a connection is muted.
     pub fn connection_wait(&self, connection: Connection, partition: PartitionId) -> Option<Wait> {
         let parked =
             self.purgatory.produces.iter().find(|produce| produce.to.connection == connection)?;

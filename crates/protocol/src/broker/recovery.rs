@@ -17,8 +17,7 @@ pub(super) enum Closure {
     Interrupted,
 }
 
-/// Internal: a recovery that is under way.
-#[doc(hidden)]
+/// A recovery that is under way.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Recovery {
     pub bytes: u64,
@@ -30,7 +29,6 @@ pub struct Recovery {
 }
 
 impl Broker {
-    #[doc(hidden)]
     pub fn recovery(&self) -> Option<Recovery> {
         self.recovery
     }
@@ -119,8 +117,7 @@ impl Broker {
 }
 
 impl Storage {
-    /// Internal: the next start counts as one after a crash (R8.3).
-    #[doc(hidden)]
+    /// The next start counts as one after a crash (R8.3).
     pub fn delete_shutdown_markers(&mut self) {
         self.clean_shutdown = None;
         for dir in self.dirs.iter_mut().filter(|dir| dir.closure == Closure::Clean) {

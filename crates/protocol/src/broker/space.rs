@@ -12,8 +12,7 @@ use crate::partition::Partition;
 use crate::time::{Micros, Time};
 use crate::types::{PartitionId, RecordBatch};
 
-/// Internal: the room on the disk of one log directory.
-#[doc(hidden)]
+/// The room on the disk of one log directory.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Space {
     /// Other files take all the room.
@@ -80,7 +79,6 @@ impl Space {
     }
 }
 
-#[doc(hidden)]
 impl Storage {
     /// The room in a directory, and the bytes of its logs.
     pub fn space(&self, dir: u8) -> Option<(Space, u64)> {
@@ -96,7 +94,6 @@ impl Storage {
     }
 }
 
-#[doc(hidden)]
 impl Broker {
     /// The room in a directory, and the bytes of its logs and their deleted files.
     pub fn space(&self, dir: u8, now: Time) -> Option<(Space, u64)> {

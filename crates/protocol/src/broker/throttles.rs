@@ -213,8 +213,7 @@ impl Broker {
         }
     }
 
-    /// Internal: the throttle by which this broker holds a replica back, its own or a follower's.
-    #[doc(hidden)]
+    /// The throttle by which this broker holds a replica back, its own or a follower's.
     pub fn throttle_wait(&self, id: PartitionId, replica: NodeId, now: Time) -> Option<Wait> {
         let throttles = self.throttles.as_ref()?;
         let (quota, kind, applies) = match replica == self.id() {

@@ -85,9 +85,8 @@ impl Ids {
 }
 
 impl Broker {
-    /// Internal: makes it take part in transactions, and coordinate those of these partitions of
+    /// Makes it take part in transactions, and coordinate those of these partitions of
     /// `__transaction_state` that it leads.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_transactions(mut self, partitions: Range<u16>) -> Broker {
         let (id, incarnation) = (self.known.id, self.lifecycle.incarnation);
@@ -353,9 +352,8 @@ impl Broker {
         self.verification_disconnected(connection, out);
     }
 
-    /// Internal: what the selected transaction waits for, if this broker coordinates it. A wait for
-    /// the coordinator is one for its own log. Of the missing markers, that of `partition` counts.
-    #[doc(hidden)]
+    /// What the selected transaction waits for, if this broker coordinates it. A wait for the
+    /// coordinator is one for its own log. Of the missing markers, that of `partition` counts.
     pub fn transaction_wait(
         &self,
         is_selected: &dyn Fn(&Transaction) -> bool,
@@ -386,8 +384,7 @@ impl Broker {
         })
     }
 
-    /// Internal: the request for a partition's marker that is in flight, or else the next one.
-    #[doc(hidden)]
+    /// The request for a partition's marker that is in flight, or else the next one.
     pub fn marker_wait(&self, partition: PartitionId) -> Option<Wait> {
         let (markers, timeout) =
             (&self.transactions.as_ref()?.markers, self.known.config.request_timeout_ms);

@@ -225,8 +225,7 @@ impl Broker {
         }
     }
 
-    /// Internal: the question to a coordinator that a producer's write waits for (R11.4).
-    #[doc(hidden)]
+    /// The question to a coordinator that a producer's write waits for (R11.4).
     pub fn verification_wait(&self, producer: NodeId) -> Option<Wait> {
         let Verifier { peers, parked, .. } = &self.transactions.as_ref()?.verifier;
         let own = parked.iter().rfind(|own| own.envelope.connection.client == producer)?;

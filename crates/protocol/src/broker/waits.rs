@@ -5,7 +5,6 @@ use crate::time::{Micros, Time};
 use crate::types::{Acks, NO_BROKER_EPOCH, Offset, PartitionId, RecordBatch};
 use crate::wait::{Timeout, Wait, WaitKind};
 
-#[doc(hidden)]
 impl Broker {
     /// What keeps the leader from acknowledging a write.
     pub fn write_wait(&self, id: PartitionId, acks: Acks, now: Time) -> Option<Wait> {

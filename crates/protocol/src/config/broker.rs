@@ -18,12 +18,10 @@ config! {
         /// `replica.fetch.max.bytes`, per partition.
         replica_fetch_max_bytes: u32 = 1_048_576,
         replica_fetch_response_max_bytes: u32 = 10_485_760,
-        /// Internal: a fetch of at least so many partitions gets a session (R3.4). Any value gives
-        /// the same run.
-        #[doc(hidden)]
+        /// A fetch of at least so many partitions gets a session (R3.4). Any value gives the same
+        /// run.
         fetch_session_partitions: u16 = 8,
         /// `message.max.bytes`: the largest batch, unless the topic has its own limit (R2.46).
-        #[doc(hidden)]
         message_max_bytes: u64 = 1_048_588,
         /// `replica.fetch.backoff.ms`: how long a follower waits after a failed fetch of a
         /// partition.
@@ -71,12 +69,9 @@ config! {
         /// How long a starting broker needs to load its logs. Not a Kafka setting.
         log_load_time: Micros = ms(300),
         /// Bytes a second that a thread recovers; 0 if that takes no time. Not a Kafka setting.
-        #[doc(hidden)]
         log_recovery_rate: u64 = 0,
-        #[doc(hidden)]
         num_recovery_threads_per_data_dir: u16 = 2,
         /// Bytes of logs that fit into each log directory; 0 for no limit. Not a Kafka setting.
-        #[doc(hidden)]
         disk_size: u64 = 0,
         /// How long the rest of a start takes: from the first metadata, with which the broker
         /// checks its directories, to its request to be unfenced. Not a Kafka setting.
@@ -100,11 +95,9 @@ config! {
         log_retention_bytes: u64 = i64::MAX as u64,
         log_retention_check_interval_ms: Micros = ms(300_000),
         log_segment_bytes: u64 = 1 << 30,
-        #[doc(hidden)]
         log_segment_delete_delay_ms: Micros = ms(60_000),
-        /// Internal: its defaults for the settings of topics that have no field here, such as
+        /// Its defaults for the settings of topics that have no field here, such as
         /// `log.cleanup.policy`. A later entry wins.
-        #[doc(hidden)]
         log_defaults: Vec<(ConfigKey, i64)> = Vec::new(),
         /// `log.roll.ms` or `log.roll.hours`.
         log_roll_ms: Micros = Micros::from_secs(168 * 3_600),
@@ -120,7 +113,6 @@ config! {
         transaction_state_log_replication_factor: u16 = 3,
         transaction_state_log_num_partitions: u16 = 50,
         transaction_state_log_min_isr: u16 = 2,
-        #[doc(hidden)]
         transaction_max_timeout_ms: Micros = ms(900_000),
         transaction_abort_timed_out_transaction_cleanup_interval_ms: Micros = ms(10_000),
         transaction_partition_verification_enable: bool = true,

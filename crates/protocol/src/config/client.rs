@@ -42,24 +42,17 @@ config! {
         /// Bytes per record (key, value and overhead). Not a Kafka setting.
         record_size: u32 = 100,
         /// How many keys its records have in turn; 0 for none (R2.45). Not a Kafka setting.
-        #[doc(hidden)]
         keys: u32 = 0,
         /// Whether the keys go to the partitions in turn, and not by their hashes.
-        #[doc(hidden)]
         places_in_turn: bool = false,
         /// Whether the library's default partitioner is Java's. No rule reads it.
-        #[doc(hidden)]
         places_by_murmur2: bool = true,
-        #[doc(hidden)]
         max_request_size: u32 = 1_048_576,
         /// Whether a batch ends at `max.request.size`, even if `batch.size` is larger.
-        #[doc(hidden)]
         caps_batches: bool = false,
         /// Whether a batch that the leader finds too large is split and sent again (R2.46).
-        #[doc(hidden)]
         splits_batches: bool = true,
         /// Whether its parts get smaller than `batch.size`.
-        #[doc(hidden)]
         halves_batches: bool = true,
         /// Whether it connects to every broker as soon as it knows them, so that it can always get
         /// metadata from another one. Not a Kafka setting: Kafka's clients connect when they need
@@ -91,22 +84,16 @@ config! {
         /// Whether the library knows version 2 of transactions (KIP-890).
         bumps_epochs: bool = true,
         /// Whether transactional calls throw after `max.block.ms` (R11.11).
-        #[doc(hidden)]
         calls_time_out: bool = true,
         /// Whether batches wait while partitions or offsets are added to the transaction (R11.12).
-        #[doc(hidden)]
         sends_in_one_thread: bool = true,
         /// Whether an abort is enough after INVALID_PRODUCER_ID_MAPPING (R11.13).
-        #[doc(hidden)]
         survives_lost_id: bool = false,
         /// Whether offsets in a transaction carry the member's generation (KIP-447).
-        #[doc(hidden)]
         sends_generation: bool = true,
         /// Whether a new producer takes over after a fatal error (R11.14).
-        #[doc(hidden)]
         is_replaced: bool = false,
         /// Whether a gap in the leader's sequences is fatal without transactions (R11.14).
-        #[doc(hidden)]
         stops_at_gap: bool = false,
         /// The consumer whose output it writes, by its index in the schedule. No rule reads it.
         input: Option<u16> = None,
@@ -116,8 +103,7 @@ config! {
 }
 
 impl ProducerConfig {
-    /// Internal: how many records fit into a batch.
-    #[doc(hidden)]
+    /// How many records fit into a batch.
     pub fn batch_capacity(&self) -> u32 {
         let cap = if self.caps_batches { self.max_request_size } else { u32::MAX };
         self.records_within(self.batch_size.min(cap))
@@ -127,15 +113,13 @@ impl ProducerConfig {
         (bytes.saturating_sub(BATCH_OVERHEAD) / self.record_size.max(1)).max(1)
     }
 
-    /// Internal: the size of a batch of so many records.
-    #[doc(hidden)]
+    /// The size of a batch of so many records.
     pub fn batch_bytes(&self, count: u32) -> u64 {
         u64::from(count) * u64::from(self.record_size) + u64::from(BATCH_OVERHEAD)
     }
 
-    /// Internal: the setting by which `send` refuses its records, and its value (R2.46). Java
-    /// reckons 21 bytes for a record's length, attributes, timestamp and offset.
-    #[doc(hidden)]
+    /// The setting by which `send` refuses its records, and its value (R2.46). Java reckons 21
+    /// bytes for a record's length, attributes, timestamp and offset.
     pub fn exceeded_limit(&self) -> Option<(&'static str, u64)> {
         let length = (1..5).find(|bytes| self.record_size < (1 << (7 * bytes - 1)) + bytes);
         let estimate = self.batch_bytes(1) + 21 - 3 - u64::from(length.unwrap_or(5));
@@ -248,14 +232,12 @@ config! {
         /// Whether it waits for the log to reach a position beyond its end, instead of resetting.
         waits_for_offset: bool = false,
         /// Whether markers and aborted records are kept from the application (R11.14).
-        #[doc(hidden)]
         filters_transactions: bool = true,
 
         /// `group.id`, a number per distinct name. The settings below count only in a group.
         group: Option<u16> = None,
         group_protocol: GroupProtocol = GroupProtocol::Classic,
         /// Makes it a static member (R10.15).
-        #[doc(hidden)]
         group_instance_id: Option<String> = None,
         session_timeout_ms: Micros = ms(45_000),
         heartbeat_interval_ms: Micros = ms(3_000),
@@ -282,10 +264,8 @@ config! {
         /// Whether it commits a position without having read anything since the last commit.
         commits_unchanged: bool = true,
         /// Whether a commit includes the markers behind the last record (R11.14).
-        #[doc(hidden)]
         commits_past_markers: bool = true,
         /// Whether a new owner waits for offsets that are in an open transaction (KIP-447).
-        #[doc(hidden)]
         requires_stable_offsets: bool = true,
         /// Whether it leaves the group after `max.poll.interval.ms` without a poll.
         leaves_when_slow: bool = true,

@@ -232,7 +232,6 @@ features! {
         /// [`hides_timeouts`](super::ProducerConfig::hides_timeouts) (3.5, R2.32).
         producers_report_timeouts,
         /// Java's producer halves a batch that is still too large after a split (4.2, R2.46).
-        #[doc(hidden)]
         producers_halve_batches,
         /// A leader looks at its high watermark when its ISR proposal is accepted: off from 2.7 to
         /// 3.0 (R5.24).
@@ -255,13 +254,10 @@ features! {
         /// Offsets in a transaction name their member, and hold up the next one (KIP-447, R11.8).
         groups_fence_transactions,
         /// A coordinator takes a partition without a leader for deleted (KAFKA-20734, R11.10).
-        #[doc(hidden)]
         leaderless_markers_are_skipped,
         /// The Java producer's transactional calls throw after `max.block.ms` (R11.11).
-        #[doc(hidden)]
         transaction_calls_time_out,
         /// INVALID_PRODUCER_ID_MAPPING is fatal for the Java producer (R11.13).
-        #[doc(hidden)]
         lost_producer_id_is_fatal,
     }
     teaching {

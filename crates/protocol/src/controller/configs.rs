@@ -47,8 +47,7 @@ impl Controller {
         Ok(())
     }
 
-    /// Internal: adds a setting from before the run, after [`Controller::bootstrap`].
-    #[doc(hidden)]
+    /// Adds a setting from before the run, after [`Controller::bootstrap`].
     pub fn preset(
         &mut self,
         (resource, key, value): (ConfigResource, ConfigKey, i64),

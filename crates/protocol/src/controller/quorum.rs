@@ -265,8 +265,7 @@ impl Controller {
         }
     }
 
-    /// Internal: when this voter gives the active controller up.
-    #[doc(hidden)]
+    /// When this voter gives the active controller up.
     pub fn follower_timeout(&self) -> Option<Timeout> {
         self.voter.as_ref()?.raft.follower_timeout()
     }

@@ -13,7 +13,6 @@ use crate::topic::{Creation, Growth, PARTITION_IDS, TOPIC_IDS, TopicImage, Topic
 use crate::types::{NodeId, PartitionId, TopicId};
 use std::rc::Rc;
 
-#[doc(hidden)]
 impl Controller {
     /// Keeps the partition ids below `count` for topics that come with their ids.
     pub fn reserve_ids(&mut self, count: u16) {

@@ -88,9 +88,8 @@ impl Records {
         self.runs.iter()
     }
 
-    /// Internal: gives for each batch how its transaction has ended in this log, if it has (R11.7).
-    /// The batches must be this log's, in ascending order.
-    #[doc(hidden)]
+    /// Gives for each batch how its transaction has ended in this log, if it has (R11.7). The
+    /// batches must be this log's, in ascending order.
     pub fn decider(&self) -> impl FnMut(&RecordBatch) -> Option<Decision> {
         // The next marker of each producer; none is as good as one that never comes.
         let mut markers: Vec<(ProducerId, Offset, Option<Decision>)> = Vec::new();

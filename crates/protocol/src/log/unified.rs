@@ -39,13 +39,11 @@ impl UnifiedLog {
         self.high_watermark
     }
 
-    /// Internal: offsets below it are committed, and so is the end of their transactions (R11.7).
-    #[doc(hidden)]
+    /// Offsets below it are committed, and so is the end of their transactions (R11.7).
     pub fn last_stable_offset(&self) -> Offset {
         self.producers.last_stable(self.high_watermark).max(self.records.start())
     }
 
-    #[doc(hidden)]
     pub fn contents(&self) -> &Contents {
         &self.records.contents
     }

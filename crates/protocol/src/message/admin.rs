@@ -41,15 +41,10 @@ pub enum AdminRequest {
         replicas: Option<Vec<NodeId>>,
     },
     CreateTopics(NewTopic),
-    #[doc(hidden)]
     CreateTopic(Box<Creation>),
-    #[doc(hidden)]
     CreatePartitions(Box<Growth>),
-    #[doc(hidden)]
     DeleteTopic(TopicKey),
-    #[doc(hidden)]
     Throttle(crate::throttle::Throttle),
-    #[doc(hidden)]
     AlterConfigs(crate::metadata::Alteration),
 }
 

@@ -102,8 +102,7 @@ pub struct FetchRequest {
 }
 
 impl FetchRequest {
-    /// Internal: the `rack` of a request before version 11, which has no field for one (R9.3).
-    #[doc(hidden)]
+    /// The `rack` of a request before version 11, which has no field for one (R9.3).
     pub const WITHOUT_CLIENT_METADATA: u16 = u16::MAX;
 }
 

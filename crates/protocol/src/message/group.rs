@@ -32,14 +32,11 @@ pub enum GroupCall {
     OffsetCommit(Vec<CommittedOffset>),
     OffsetFetch,
     /// The same with `requireStable`, for these partitions (KIP-447).
-    #[doc(hidden)]
     StableOffsetFetch(Vec<PartitionId>),
     /// From the member's producer, for its open transaction.
     TxnOffsetCommit(Vec<CommittedOffset>, TransactionKey, Identity),
-    #[doc(hidden)]
     Program(MemberCall),
     /// Any other call, with the `group.instance.id` of its sender (KIP-345).
-    #[doc(hidden)]
     Static(String, Box<GroupCall>),
 }
 
@@ -75,13 +72,11 @@ pub enum GroupAnswer {
     /// All offsets of the group, ascending by partition.
     OffsetFetch(Vec<CommittedOffset>),
     TxnOffsetCommit,
-    #[doc(hidden)]
     Program(MemberAnswer),
 }
 
 impl GroupCall {
-    /// Internal: the same call from a sender that may be a static member.
-    #[doc(hidden)]
+    /// The same call from a sender that may be a static member.
     #[must_use]
     pub fn of_instance(self, instance: Option<&str>) -> GroupCall {
         match instance {
@@ -90,8 +85,7 @@ impl GroupCall {
         }
     }
 
-    /// Internal: the sender's `group.instance.id`, and the call without it.
-    #[doc(hidden)]
+    /// The sender's `group.instance.id`, and the call without it.
     pub fn parts(&self) -> (Option<&str>, &GroupCall) {
         match self {
             GroupCall::Static(instance, call) => (Some(instance), call),

@@ -97,8 +97,7 @@ pub fn conflict(settings: &[(ConfigKey, i64)]) -> Option<ConfigKey> {
 }
 
 impl MetadataImage {
-    /// Internal: a setting's value at one resource only, or the entries of a list of replicas.
-    #[doc(hidden)]
+    /// A setting's value at one resource only, or the entries of a list of replicas.
     pub fn values(&self, resource: ConfigResource, key: ConfigKey) -> Vec<i64> {
         let first = self.configs.partition_point(|row| (row.0, row.1) < (resource, key));
         let rows = self.configs[first..].iter().take_while(|row| (row.0, row.1) == (resource, key));

@@ -103,8 +103,7 @@ impl Producer {
         self.drop_blocked(values, ErrorCode::IllegalState, out);
     }
 
-    /// Internal: whether the application has asked for a commit that waits for a coordinator.
-    #[doc(hidden)]
+    /// Whether the application has asked for a commit that waits for a coordinator.
     pub fn is_committing(&self) -> bool {
         self.transactions.as_ref().is_some_and(|own| {
             own.state == State::Ending(Decision::Commit) || own.current.offsets.is_some()

@@ -239,8 +239,7 @@ impl Producer {
         Some(Wait::new(kind, self.id()).about(partition))
     }
 
-    /// Internal: the attempt to reach that coordinator.
-    #[doc(hidden)]
+    /// The attempt to reach that coordinator.
     pub fn coordinator_wait(&self, now: Time) -> Option<Wait> {
         let Coordinators { known, in_flight, .. } = &self.transactions.as_ref()?.coordinators;
         Some(match (known[self.next_call()?.is_for_group()], in_flight) {

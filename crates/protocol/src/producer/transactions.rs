@@ -104,8 +104,7 @@ impl Transactions {
 }
 
 impl Producer {
-    /// Internal: makes a new producer a transactional one.
-    #[doc(hidden)]
+    /// Makes a new producer a transactional one.
     #[must_use]
     pub fn with_transactions(mut self, key: TransactionKey) -> Producer {
         self.network.thread = Connection::WRITER;

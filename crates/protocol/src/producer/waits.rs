@@ -6,7 +6,6 @@ use crate::time::Time;
 use crate::types::{PartitionId, RecordBatch};
 use crate::wait::{Wait, WaitKind};
 
-#[doc(hidden)]
 impl Producer {
     /// In one partition, or else in that of the oldest record. If no record waits, the answer is
     /// that for the next one.

@@ -59,8 +59,7 @@ impl ZooKeeper {
         }
     }
 
-    /// Internal: adds a setting from before the run, after [`ZooKeeper::bootstrap`].
-    #[doc(hidden)]
+    /// Adds a setting from before the run, after [`ZooKeeper::bootstrap`].
     pub fn preset(&mut self, (resource, key, value): (ConfigResource, ConfigKey, i64)) {
         self.image.apply(&MetadataRecord::Config { resource, key, value: Some(value) });
     }

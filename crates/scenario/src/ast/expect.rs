@@ -66,7 +66,6 @@ highwater_words::words! {
         Written = "written",
         WrittenAgain = "written again",
         Unwritten = "unwritten",
-        #[doc(hidden)]
         Acks = "acks",
     }
 
@@ -112,7 +111,6 @@ pub enum Expected {
     Set(Vec<(u64, u64)>),
     Error(String),
     /// `all`, as a value of `acks`.
-    #[doc(hidden)]
     All,
 }
 

@@ -1,4 +1,4 @@
-//! Internal: the parts that several kinds of line have.
+//! The parts that several kinds of line have.
 
 use super::{
     Action, ConfigTarget, LinkRef, LinkVerb, LogDirVerb, NodeRef, ProcessVerb, Script, Setting,
@@ -9,7 +9,6 @@ use crate::lower::BROKERS_MAX;
 use crate::span::Spanned;
 use highwater_sim::schedule::ProgramAction;
 
-#[doc(hidden)]
 impl Action {
     /// The node that it is done to, or the two ends of its link.
     pub fn nodes(&self) -> Vec<&Spanned<NodeRef>> {
@@ -83,16 +82,14 @@ impl Action {
 }
 
 impl NodeRef {
-    /// Internal: whether it is whichever broker has a role.
-    #[doc(hidden)]
+    /// Whether it is whichever broker has a role.
     pub fn is_role(&self) -> bool {
         matches!(self, NodeRef::Leader(_) | NodeRef::Coordinator(_))
     }
 }
 
 impl Statement {
-    /// Internal: its own, or its action's.
-    #[doc(hidden)]
+    /// Its own, or its action's.
     pub fn settings(&self) -> &[Setting] {
         match self {
             Statement::Brokers { settings, .. }

@@ -1,4 +1,4 @@
-//! Internal: `until` and `every`, for which a released `Statement::At` has no fields.
+//! `until` and `every`, for which a released `Statement::At` has no fields.
 
 use super::Action;
 use crate::literal::Duration;
@@ -15,7 +15,6 @@ pub struct Timed {
     pub last: Option<Spanned<Duration>>,
 }
 
-#[doc(hidden)]
 impl Action {
     pub fn timed(&self) -> Option<&Timed> {
         if let Action::Timed(timed) = self { Some(timed) } else { None }

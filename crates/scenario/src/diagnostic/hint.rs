@@ -4,8 +4,8 @@ use super::Problem;
 use super::message::Say;
 use highwater_words::Texts;
 
-/// Internal: one of them, by the end of its texts' ids. `word-instead-…` has the nearest thing that
-/// works. `word-absent-…` names it, if Highwater doesn't model it at all.
+/// One of them, by the end of its texts' ids. `word-instead-…` has the nearest thing that works.
+/// `word-absent-…` names it, if Highwater doesn't model it at all.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Hint(pub(crate) &'static str);
 

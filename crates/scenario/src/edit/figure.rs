@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: the scripts behind the control of a figure.
+//! The scripts behind the control of a figure.
 //!
 //! A script's `expect` lines are about the script as it is written, so a changed one has none.
 

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: does what the help of a diagnostic says.
+//! Does what the help of a diagnostic says.
 
 use super::replacement::{Replacement, replace, without_words};
 use super::set_end;

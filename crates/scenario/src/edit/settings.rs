@@ -190,8 +190,7 @@ pub fn set_feature(text: &str, key: &str, value: &str) -> String {
     })
 }
 
-/// Internal: gives every throttle of the script this rate.
-#[doc(hidden)]
+/// Gives every throttle of the script this rate.
 pub fn set_throttles(text: &str, rate: &str) -> String {
     edit(text, |script| {
         let all = script.statements().flat_map(|(_, statement)| match statement {

@@ -37,8 +37,7 @@ pub fn set_length(text: &str, number: u32, length: Option<Micros>) -> String {
     })
 }
 
-/// Internal: the same for the time from one round to the next: `every 30s`, or none.
-#[doc(hidden)]
+/// The same for the time from one round to the next: `every 30s`, or none.
 pub fn set_every(text: &str, number: u32, every: Option<Micros>) -> String {
     let without_last = change(text, number, |action| {
         with_clause(Some(action.last.as_ref().filter(|_| every.is_none())?), ("until", 0), None)

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: the language in short, for a page to show.
+//! The language in short, for a page to show.
 
 use super::hover::{describe, detail};
 use super::{CompletionKind, complete, generation_of};

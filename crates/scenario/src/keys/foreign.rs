@@ -128,9 +128,7 @@ impl Occasion {
     }
 }
 
-/// Internal: what a real cluster may do differently with a setting that isn't simulated, as a
-/// clause.
-#[doc(hidden)]
+/// What a real cluster may do differently with a setting that isn't simulated, as a clause.
 pub fn consequence(name: &str, texts: &Texts) -> Option<&'static str> {
     let at_times = Occasion::of(name).map(|occasion| match occasion {
         Occasion::SlowBroker => texts.cause.without_threads,

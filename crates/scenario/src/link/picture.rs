@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: a saved picture carries its script as the
-//! fragment of a link. An SVG has that in a `<metadata>` element, and a PNG in a text chunk.
+//! A saved picture carries its script as the fragment of a link. An SVG has that in a `<metadata>`
+//! element, and a PNG in a text chunk.
 
 use highwater_words::{Lang, texts};
 

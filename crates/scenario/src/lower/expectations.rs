@@ -20,10 +20,8 @@ pub enum Subject {
     Partition(u16, u16),
     /// A consumer group, by its id.
     Group(u16),
-    #[doc(hidden)]
     Program,
     /// By its index in the program's expected groups.
-    #[doc(hidden)]
     ProgramGroup(u16),
 }
 

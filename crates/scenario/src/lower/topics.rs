@@ -236,7 +236,7 @@ fn replicas(spec: &TopicSpec) -> usize {
     }
 }
 
-/// Internal: Kafka's rule for names of topics (class `Topic`).
+/// Kafka's rule for names of topics (class `Topic`).
 pub fn is_legal_topic(name: &str) -> bool {
     let legal = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
     (1..=249).contains(&name.len()) && name.chars().all(legal) && name != "." && name != ".."

@@ -8,7 +8,7 @@ use highwater_protocol::config::Features;
 
 const CONNECT: &str = "zookeeper.connect";
 
-/// Internal: whether the script has ZooKeeper, and its plan has a controller of Kafka 4.0.
+/// Whether the script has ZooKeeper, and its plan has a controller of Kafka 4.0.
 pub fn replaces_zookeeper(plan: &Plan) -> bool {
     let Plan { schedule, .. } = plan;
     schedule.features.kraft

@@ -1,4 +1,4 @@
-//! Internal: which examples the playground's menu lists, and which lead to others.
+//! Which examples the playground's menu lists, and which lead to others.
 
 use super::{Group, Preset, all, find};
 

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: finds examples by a few words, an error or a
-//! whole question.
+//! Finds examples by a few words, an error or a whole question.
 //!
 //! There are two sources: the terms of `presets/terms.txt`, and the examples' own texts.
 

@@ -9,10 +9,9 @@ use highwater_protocol::{PartitionId, RecordBatch};
 use std::ops::Range;
 
 impl Run {
-    /// Internal: gives a test whether any of some values of the program's records is in a log, on
-    /// the disk of a stopped broker, in a message or in one of the `arrived` responses. It is valid
-    /// only for the records of the partitions that are meant.
-    #[doc(hidden)]
+    /// Gives a test whether any of some values of the program's records is in a log, on the disk of
+    /// a stopped broker, in a message or in one of the `arrived` responses. It is valid only for
+    /// the records of the partitions that are meant.
     pub fn held_values<'a>(
         &'a self,
         is_meant: &dyn Fn(PartitionId) -> bool,

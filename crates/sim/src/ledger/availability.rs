@@ -41,9 +41,8 @@ impl Availability {
         all
     }
 
-    /// Internal: how long a high watermark may stand still before it is stuck. That is [`DELAY`],
-    /// or two round trips on the slowest link that is declared between the partition's brokers.
-    #[doc(hidden)]
+    /// How long a high watermark may stand still before it is stuck. That is [`DELAY`], or two
+    /// round trips on the slowest link that is declared between the partition's brokers.
     pub fn patience(environment: &Environment, partition: &PartitionHistory) -> Micros {
         let is_replica = |end| match end {
             Endpoint::Node(id) => partition.replica(id).is_some(),

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: what went wrong in a run, for whom, and in
-//! which records or stretches of time.
+//! What went wrong in a run, for whom, and in which records or stretches of time.
 
 mod groups;
 mod impact;

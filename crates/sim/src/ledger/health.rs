@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: a partition's health over time.
+//! A partition's health over time.
 
 use super::{Availability, Interval, clipped, merged};
 use crate::recording::history::PartitionHistory;

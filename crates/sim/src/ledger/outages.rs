@@ -71,8 +71,7 @@ impl Outages {
         Outages { whole: whole.into_iter().filter(is_outage).collect(), partitions }
     }
 
-    /// Internal: without the series of short outages, in which a client is slow but never stops.
-    #[doc(hidden)]
+    /// Without the series of short outages, in which a client is slow but never stops.
     pub fn stops(&self) -> Outages {
         let stops = |all: &[Interval]| -> Vec<Interval> {
             let is_short = |(from, to): &Interval| to.since(*from) <= SHORT;

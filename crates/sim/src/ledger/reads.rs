@@ -218,9 +218,8 @@ fn joining(schedule: &Schedule, spec: &ConsumerSpec) -> Micros {
     delays.max().filter(|_| spec.group().is_some()).unwrap_or_default() * 2
 }
 
-/// Internal: when the script lets at least one of these consumers read, less `joining` at its first
-/// start and `rejoining` later.
-#[doc(hidden)]
+/// When the script lets at least one of these consumers read, less `joining` at its first start and
+/// `rejoining` later.
 pub fn polling(
     schedule: &Schedule,
     history: &History,
@@ -279,9 +278,8 @@ fn above(series: &Series, value: i64, (from, to): Interval) -> Vec<Interval> {
 }
 
 impl Run {
-    /// Internal: when a consumer without a group went past committed offsets, the first of them,
-    /// and the one after the last.
-    #[doc(hidden)]
+    /// When a consumer without a group went past committed offsets, the first of them, and the one
+    /// after the last.
     pub fn missed_offsets(&self, consumer: usize, id: PartitionId) -> Vec<(Time, Offset, Offset)> {
         let (history, node) = (self.history(), self.consumer_node(consumer));
         let positions = history.consumers[consumer].positions.iter().find(|own| own.0 == id);

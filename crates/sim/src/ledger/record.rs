@@ -5,8 +5,7 @@ use crate::{Run, Series};
 use highwater_protocol::Offset;
 
 impl Ledger {
-    /// Internal: a run of only this record. An instant that isn't known keeps the span of its run.
-    #[doc(hidden)]
+    /// A run of only this record. An instant that isn't known keeps the span of its run.
     pub fn record(&self, run: &Run, producer: usize, value: u64) -> Option<RecordRun> {
         let (runs, history) = (&self.producers.get(producer)?.runs, run.history());
         let all = runs.get(runs.partition_point(|records| records.end() <= value))?;

@@ -11,8 +11,7 @@ impl Series {
         (above < self.len()).then(|| self.get(above).0)
     }
 
-    /// Internal: the first instant from `from` on at which the value is above `offset`.
-    #[doc(hidden)]
+    /// The first instant from `from` on at which the value is above `offset`.
     pub fn first_above(&self, offset: i64, from: Time) -> Option<Time> {
         if !self.has_fallen() {
             return self.only_rise_above(offset).map(|time| time.max(from));

@@ -46,16 +46,13 @@ pub struct History {
     /// The leader's last stable offset; by partition id, and only for the topics of transactional
     /// producers.
     pub last_stable: Vec<(PartitionId, Series)>,
-    /// Internal: each `DiskFull`, `RecoveryStarted` and `Throttled`, with the affected broker.
-    #[doc(hidden)]
+    /// Each `DiskFull`, `RecoveryStarted` and `Throttled`, with the affected broker.
     pub holdups: Vec<(Time, NodeId, Event)>,
-    #[doc(hidden)]
     pub program: ProgramHistory,
 }
 
-/// Internal: what the brokers saw of a real program.
+/// What the brokers saw of a real program.
 #[derive(Clone, Debug, Default)]
-#[doc(hidden)]
 pub struct ProgramHistory {
     /// Records, counted from the start of the run.
     pub acknowledged: Series,
@@ -83,7 +80,6 @@ impl ProgramHistory {
 
 /// How far one of a program's groups has come.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[doc(hidden)]
 pub struct GroupProgress {
     /// The sum of its committed offsets.
     pub committed: i64,
@@ -91,9 +87,8 @@ pub struct GroupProgress {
 }
 
 impl History {
-    /// Internal: covers the `wanted` partitions of each topic that the group has committed in. One
-    /// without a commit lags from its first record on. `None` without any commit.
-    #[doc(hidden)]
+    /// Covers the `wanted` partitions of each topic that the group has committed in. One without a
+    /// commit lags from its first record on. `None` without any commit.
     pub fn program_group(
         &self,
         group: GroupId,
@@ -258,7 +253,6 @@ pub struct ProducerHistory {
     /// Its transactions as its application saw them, in order of time.
     pub transactions: Vec<TransactionSpan>,
     /// The commits that took long, and one that still waits, which lasts until [`Time::NEVER`].
-    #[doc(hidden)]
     pub commit_waits: Vec<Interval>,
 }
 

@@ -245,15 +245,13 @@ impl Series {
         }
     }
 
-    /// Internal: when a series that never falls reached this value.
-    #[doc(hidden)]
+    /// When a series that never falls reached this value.
     pub fn first_at_least(&self, value: i64) -> Option<Time> {
         let index = first_of(0..self.len(), |index| self.get(index).1 >= value);
         (index < self.len()).then(|| self.get(index).0)
     }
 
-    /// Internal: the first instant from `from` on at which the value is at least this.
-    #[doc(hidden)]
+    /// The first instant from `from` on at which the value is at least this.
     pub fn reached(&self, value: i64, from: Time) -> Option<Time> {
         self.first_above(value - 1, from)
     }

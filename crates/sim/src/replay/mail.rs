@@ -56,7 +56,6 @@ pub enum Node {
     /// The client that sends the script's admin requests.
     Admin,
     /// The real program.
-    #[doc(hidden)]
     Program,
 }
 

@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: the state of links, processes and timers at an
-//! instant. The history has what they led to; a picture of the cluster also shows these causes.
+//! The state of links, processes and timers at an instant. The history has what they led to; a
+//! picture of the cluster also shows these causes.
 
 use crate::recording::history::Process;
 use crate::run::Run;
@@ -43,7 +43,6 @@ pub struct LinkState {
 
 impl Run {
     /// Looks at the world after everything that happened until `time`, or at the end of the run.
-    #[doc(hidden)]
     pub fn probe<T>(&self, time: Time, look: impl FnOnce(&Probe<'_>) -> T) -> T {
         let now = time.min(self.now());
         self.at(now, |world| look(&Probe { layout: &self.layout, world, now }))

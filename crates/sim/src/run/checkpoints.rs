@@ -1,5 +1,5 @@
-//! Internal, and no part of the released interface: copies of runs on their way. A run of a changed
-//! schedule starts from the last copy before its first difference.
+//! Copies of runs on their way. A run of a changed schedule starts from the last copy before its
+//! first difference.
 
 use super::Run;
 use crate::schedule::Schedule;
@@ -59,8 +59,7 @@ impl Checkpoints {
 }
 
 impl Schedule {
-    /// Internal: before this instant, the runs of two schedules are the same.
-    #[doc(hidden)]
+    /// Before this instant, the runs of two schedules are the same.
     pub fn first_difference(&self, other: &Schedule) -> Time {
         let (own, other) = (self.as_written(), other.as_written());
         // Without `..`, so that a new field can't be forgotten.

@@ -37,8 +37,7 @@ const CHECKED_RUN: u64 = 80;
 const LEDGER_RUN: u64 = 750;
 
 impl Run {
-    /// Internal: an estimate of the memory that the run takes, with its ledger and its report.
-    #[doc(hidden)]
+    /// An estimate of the memory that the run takes, with its ledger and its report.
     pub fn bytes(&self) -> u64 {
         // Reports and reasons take about as much again as the facts that they tell.
         let counted = self.bytes_of_copy()

@@ -61,8 +61,7 @@ impl Run {
         self.layout.lookups.pending.len() < before
     }
 
-    /// Internal: the role that nobody had, if that is why the action at an index had no effect.
-    #[doc(hidden)]
+    /// The role that nobody had, if that is why the action at an index had no effect.
     pub fn vacant_role(&self, index: u32) -> Option<&Role> {
         let timed = &self.schedule().actions[index as usize];
         let Action::Aimed(aimed) = &timed.action else { return None };

@@ -22,8 +22,7 @@ impl Run {
         self.layout.action_due(self.world.next_action) == Time::NEVER && self.is_settled_for_now()
     }
 
-    /// Internal: whether only routine is left until the next action.
-    #[doc(hidden)]
+    /// Whether only routine is left until the next action.
     pub fn is_settled_for_now(&self) -> bool {
         self.world.is_settled(&self.layout)
     }

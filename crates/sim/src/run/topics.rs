@@ -7,7 +7,6 @@ use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::{ConfigResource, MetadataImage, MetadataRecord};
 use std::rc::Rc;
 
-#[doc(hidden)]
 impl Run {
     /// What the controller has committed.
     pub fn metadata(&self) -> &MetadataImage {

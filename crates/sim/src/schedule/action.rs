@@ -111,28 +111,20 @@ pub enum Action {
     /// after a crash (R8.3).
     DeleteShutdownFile(NodeId),
     /// Other files take all the room in one log directory, or in all of them (R8.14).
-    #[doc(hidden)]
     FillDisk { node: NodeId, dir: Option<u8> },
     /// There is room again. A directory that went offline is used from the next start on.
-    #[doc(hidden)]
     FreeDisk { node: NodeId, dir: Option<u8> },
     /// Change replication throttles (R3.21).
-    #[doc(hidden)]
     Throttle(highwater_protocol::throttle::Throttle),
     /// Delete a topic with its records (R6.54).
-    #[doc(hidden)]
     DeleteTopic(u16),
     /// Add partitions to a topic until it has this many (R6.55).
-    #[doc(hidden)]
     GrowTopic { topic: u16, count: u16 },
     /// Only a run with a real program has these.
-    #[doc(hidden)]
     Program(super::ProgramAction),
     /// From now on a member of a group takes this long for a record; `None` ends that.
-    #[doc(hidden)]
     SlowConsumer(u16, Option<Micros>),
     /// An action on whichever broker has a role.
-    #[doc(hidden)]
     Aimed(Box<super::Aimed>),
 }
 
@@ -189,7 +181,6 @@ pub enum ActionTarget {
     Consumer(u16),
     /// The cluster's metadata, through the admin client.
     Cluster,
-    #[doc(hidden)]
     Program,
 }
 
@@ -215,7 +206,6 @@ pub enum ActionKind {
     /// Changes what a producer or consumer does.
     Workload,
     /// Leaves no room on a disk.
-    #[doc(hidden)]
     DiskFull,
 }
 

@@ -14,8 +14,7 @@ pub struct Groups {
     pub names: Vec<String>,
     /// `offsets.topic.num.partitions`.
     pub partitions: u16,
-    /// Internal: whether a program can add names, which any partition may have to hold.
-    #[doc(hidden)]
+    /// Whether a program can add names, which any partition may have to hold.
     pub is_open: bool,
 }
 

@@ -6,8 +6,7 @@ use highwater_protocol::group::GroupId;
 use highwater_protocol::internal::TopicRole;
 
 impl Environment {
-    /// Internal: the groups or the transactional ids.
-    #[doc(hidden)]
+    /// The groups or the transactional ids.
     pub fn keys(&self, role: TopicRole) -> &Groups {
         match role {
             TopicRole::Offsets => &self.groups,
@@ -15,8 +14,7 @@ impl Environment {
         }
     }
 
-    /// Internal: the role of a topic. Without groups or ids to hold, it is one like any other.
-    #[doc(hidden)]
+    /// The role of a topic. Without groups or ids to hold, it is one like any other.
     pub fn role_of(&self, topic: &str) -> Option<TopicRole> {
         TopicRole::of_name(topic)
             .filter(|role| self.keys(*role).is_open || !self.keys(*role).names.is_empty())
@@ -24,15 +22,13 @@ impl Environment {
 }
 
 impl Schedule {
-    /// Internal: the topic with a role. `None` if nothing needs it, or brokers are too few.
-    #[doc(hidden)]
+    /// The topic with a role. `None` if nothing needs it, or brokers are too few.
     pub fn internal_topic(&self, role: TopicRole) -> Option<TopicId> {
         let has_role = |name: &str| self.environment.role_of(name) == Some(role);
         self.topics.iter().position(|spec| has_role(&spec.name)).map(|it| TopicId(it as u16))
     }
 
-    /// Internal: the role of a topic, if it is one of Kafka's own.
-    #[doc(hidden)]
+    /// The role of a topic, if it is one of Kafka's own.
     pub fn role(&self, topic: TopicId) -> Option<TopicRole> {
         self.environment.role_of(&self.topics.get(usize::from(topic.0))?.name)
     }
@@ -59,8 +55,7 @@ impl Schedule {
         self.members(group).any(|(index, _)| self.output_of(index).is_some())
     }
 
-    /// Internal: whether a producer and the cluster both have version 2 of transactions.
-    #[doc(hidden)]
+    /// Whether a producer and the cluster both have version 2 of transactions.
     pub fn bumps_epochs(&self, producer: &ProducerSpec) -> bool {
         self.features.transactions_bump_epochs && producer.config.bumps_epochs
     }

@@ -150,21 +150,18 @@ pub struct Properties {
 }
 
 impl Schedule {
-    /// Internal: the program that the script names or implies.
-    #[doc(hidden)]
+    /// The program that the script names or implies.
     pub fn program(&self) -> Option<&ProgramSpec> {
         self.environment.program.as_ref()
     }
 
-    /// Internal: the groups that the program has named so far.
-    #[doc(hidden)]
+    /// The groups that the program has named so far.
     pub fn program_groups(&self) -> impl Iterator<Item = (GroupId, &str)> {
         let ids = (self.environment.groups.names.len() as u16..).map(GroupId);
         ids.zip(self.program().into_iter().flat_map(|it| &it.groups).map(String::as_str))
     }
 
-    /// Internal: the name of a topic, by its id or by its index in an action.
-    #[doc(hidden)]
+    /// The name of a topic, by its id or by its index in an action.
     pub fn topic_name(&self, topic: TopicId) -> &str {
         let name = match topic.0.checked_sub(TOPIC_IDS) {
             Some(index) => self.program().and_then(|it| it.topic_names.get(usize::from(index))),
@@ -173,9 +170,8 @@ impl Schedule {
         name.map_or("?", String::as_str)
     }
 
-    /// Internal: whether the program can connect. It can name any group or transactional id, so
-    /// the internal topics then have all their partitions.
-    #[doc(hidden)]
+    /// Whether the program can connect. It can name any group or transactional id, so the internal
+    /// topics then have all their partitions.
     pub fn is_live(&self) -> bool {
         self.environment.groups.is_open
     }

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: which actions come from a repeated line.
+//! Which actions come from a repeated line.
 //!
 //! The simulator doesn't read this. Stories and charts do, to name such a line once.
 
@@ -30,8 +30,7 @@ impl Repeat {
 }
 
 impl Schedule {
-    /// Internal: the repeated line that the action at an index comes from.
-    #[doc(hidden)]
+    /// The repeated line that the action at an index comes from.
     pub fn repeat_of(&self, index: u32) -> Option<&Repeat> {
         let timed = self.actions.get(index as usize)?;
         let aimed = self.environment.resolved.get(&index);

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: actions on whichever broker has a role.
+//! Actions on whichever broker has a role.
 //!
 //! A run looks each role up when its action is due, and writes the broker into its own copy of the
 //! schedule. So whatever reads a run sees plain actions. Whatever runs a changed schedule again
@@ -102,8 +102,7 @@ fn brokers_in(action: &mut Action) -> [Option<&mut NodeId>; 2] {
 }
 
 impl Schedule {
-    /// Internal: a run's schedule with the roles in the places of their holders again.
-    #[doc(hidden)]
+    /// A run's schedule with the roles in the places of their holders again.
     pub fn as_written(&self) -> Cow<'_, Schedule> {
         if self.environment.resolved.is_empty() {
             return Cow::Borrowed(self);
@@ -115,8 +114,7 @@ impl Schedule {
         Cow::Owned(written)
     }
 
-    /// Internal: a run's schedule for another cluster, in which the same machines fail.
-    #[doc(hidden)]
+    /// A run's schedule for another cluster, in which the same machines fail.
     pub fn without_roles(&self) -> Schedule {
         let mut fixed = self.clone();
         fixed.environment.resolved.clear();
@@ -136,8 +134,7 @@ impl Schedule {
         })
     }
 
-    /// Internal: the roles that the action at an index was written with, each with its holder.
-    #[doc(hidden)]
+    /// The roles that the action at an index was written with, each with its holder.
     pub fn roles_of(&self, index: u32) -> Vec<(&Role, NodeId)> {
         let aimed = self.environment.resolved.get(&index);
         aimed.map_or_else(Vec::new, |aimed| aimed.roles_in(&self.actions[index as usize].action))

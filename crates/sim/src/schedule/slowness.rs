@@ -3,14 +3,13 @@
 use super::{Action, Schedule};
 use highwater_protocol::{Micros, Time};
 
-#[doc(hidden)]
 impl Schedule {
-    /// Internal: a consumer's `process.time` at an instant.
+    /// A consumer's `process.time` at an instant.
     pub fn process_time(&self, consumer: u16, time: Time) -> Micros {
         self.longest_process_time(consumer, (time, time))
     }
 
-    /// Internal: the longest one that it has from one instant to another.
+    /// The longest one that it has from one instant to another.
     pub fn longest_process_time(&self, consumer: u16, (from, to): (Time, Time)) -> Micros {
         let usual = self.consumers[usize::from(consumer)].config.process_time;
         let mut longest = usual;

@@ -40,8 +40,7 @@ pub struct Replay {
 }
 
 impl Run {
-    /// Internal: the phases of one outage.
-    #[doc(hidden)]
+    /// The phases of one outage.
     pub fn phases(&self, outage: Outage) -> Vec<Phase> {
         at_once(Replay::new(self, vec![outage]).phases())
             .pop()

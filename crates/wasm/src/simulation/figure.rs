@@ -1,4 +1,4 @@
-//! Internal, and no part of the package's interface: what `<high-water>` draws.
+//! What `<high-water>` draws.
 
 use super::Simulation;
 use crate::options::{language, partition};
@@ -24,7 +24,6 @@ impl Simulation {
     /// Chooses what the other calls draw of a finished run. Returns the instant that shows most, or
     /// nothing if the run has no partition.
     #[wasm_bindgen(js_name = figureChoose, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_choose(&mut self, options: JsValue) -> Result<Option<f64>, JsValue> {
         let asked: Asked = argument::options(options)?;
         let language = language(asked.lang.as_deref());
@@ -43,7 +42,6 @@ impl Simulation {
     /// The end of a link that opens the chosen partition in the editor, such as
     /// `&r=orders/2&charts=editor`.
     #[wasm_bindgen(js_name = figureView, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_view(&self) -> String {
         let (partition, is_whole) = self.figure.as_ref().map(Figure::shown).unzip();
         let mut view = linked(&self.run, None, partition, is_whole == Some(true));
@@ -53,7 +51,6 @@ impl Simulation {
 
     /// The natural heights of the cluster and of the timeline, and the least of the cluster.
     #[wasm_bindgen(js_name = figureHeights, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_heights(&self, width: u32) -> Vec<u32> {
         self.figure.as_ref().map_or(vec![0; 3], |figure| {
             let chart = figure.timeline(&self.run, (width, None), "hw");
@@ -67,7 +64,6 @@ impl Simulation {
 
     /// See [`Figure::timeline`].
     #[wasm_bindgen(js_name = figureTimeline, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_timeline(&self, width: u32, height: u32) -> Option<String> {
         let chart = self.figure.as_ref()?.timeline(&self.run, (width, Some(height)), "hw");
         Some(svg::render(&chart, Theme::Auto))
@@ -75,7 +71,6 @@ impl Simulation {
 
     /// See [`Figure::cluster`]. This one has its styles.
     #[wasm_bindgen(js_name = figureCluster, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_cluster(&self, time: Number, width: u32, height: u32) -> Result<String, JsValue> {
         let time = argument::time(time)?;
         let draw = |figure: &Figure| {
@@ -87,7 +82,6 @@ impl Simulation {
 
     /// The verdict's two lines, and what a reader must know besides.
     #[wasm_bindgen(js_name = figureAnswer, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_answer(&self, lang: Option<JsString>) -> Result<JsValue, JsValue> {
         Ok(to_js(&self.verdict(argument::lang(lang)?).answer()))
     }

@@ -1,4 +1,4 @@
-//! Internal, and no part of the package's interface: where `<high-water>` stops in a run.
+//! Where `<high-water>` stops in a run.
 
 use super::Simulation;
 use crate::{argument, to_js};
@@ -35,7 +35,6 @@ struct Tour {
 impl Simulation {
     /// The stops at the script's notes, or else at the steps of the story, and the buttons' words.
     #[wasm_bindgen(js_name = figureTour, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_tour(&self, of_story: bool, lang: Option<JsString>) -> Result<JsValue, JsValue> {
         let lang = argument::lang(lang)?;
         let x = highwater_words::tour(lang);
@@ -61,14 +60,12 @@ impl Simulation {
 
     /// See [`tour::rate`].
     #[wasm_bindgen(js_name = figureRate, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_rate(&self, way: f64, stops: usize) -> f64 {
         tour::rate(Micros(way as u64), stops) as f64
     }
 
     /// The note that is nearest to an instant; that instant if there is none.
     #[wasm_bindgen(js_name = figureNearest, skip_typescript)]
-    #[doc(hidden)]
     pub fn figure_nearest(&self, best: f64) -> f64 {
         let notes = notes::of(&self.text, &self.plan);
         tour::nearest(notes.iter().map(|note| note.time), Time(best as u64)).0 as f64

@@ -107,8 +107,7 @@ impl Sentences {
         (!lines.is_empty()).then(|| t.cause.lines(&list, &count(lines.len())))
     }
 
-    /// Internal: what the budget left no trial for.
-    #[doc(hidden)]
+    /// What the budget left no trial for.
     pub fn untried(&self, causes: &Causes) -> Option<String> {
         let t = highwater_words::cause(self.lang());
         let found = &causes.found;

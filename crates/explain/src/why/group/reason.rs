@@ -65,10 +65,8 @@ named! {
         /// The same for a client or a release that never checks (R9.6).
         PositionUnchecked { member: NodeId },
         /// Another consumer joined with a member's `group.instance.id` (R10.15).
-        #[doc(hidden)]
         InstanceTaken { member: NodeId },
         /// A consumer couldn't join, because a member still had that id (R10.16).
-        #[doc(hidden)]
         InstanceInUse { member: NodeId },
     }
 }

@@ -41,25 +41,18 @@ named! {
         /// A batch was sent again after a later one.
         Overtaken { producer: NodeId },
         /// The coordinator sent no marker to a partition without a leader (R11.10).
-        #[doc(hidden)]
         MarkerSkipped { coordinator: NodeId, partition: PartitionId },
         /// This and the next four are rules of a library (R11.14). It hands out aborted records.
-        #[doc(hidden)]
         NoAbortFilter { library: &'static str },
         /// It sends offsets without the member's generation.
-        #[doc(hidden)]
         NoGeneration { library: &'static str },
         /// It starts from offsets that an open transaction may still change.
-        #[doc(hidden)]
         UnstableOffsets { library: &'static str },
         /// It gives up when the leader lacks acknowledged records.
-        #[doc(hidden)]
         StopsAtGap { library: &'static str },
         /// It went on with the next poll after its producer was fenced.
-        #[doc(hidden)]
         PollDropped,
         /// A member waits for a commit after at most so many records (R11.8).
-        #[doc(hidden)]
         TransactionPerPoll { records: u32 },
     }
 }

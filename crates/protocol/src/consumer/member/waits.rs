@@ -8,7 +8,6 @@ use crate::time::Time;
 use crate::types::PartitionId;
 use crate::wait::{Timeout, Wait, WaitKind};
 
-#[doc(hidden)]
 impl Consumer {
     /// What keeps it from a partition's next record; `None` if it doesn't have the partition. The
     /// `number` of a fetch is the position.

@@ -1,4 +1,4 @@
-//! Internal, and no part of the released interface: adding parts to the cluster, and removing them.
+//! Adding parts to the cluster, and removing them.
 
 use super::everywhere::{add_line, is_rule};
 use super::{Change, Control, Owner, Place, Refusal, Source, ids, places, rewrite};
@@ -45,7 +45,6 @@ fn free_name(names: &[&str], is_free: &dyn Fn(&str) -> bool) -> String {
 }
 
 impl Source<'_> {
-    #[doc(hidden)]
     pub fn build(&self, build: &Build) -> Result<Change, Refusal> {
         let mut change = Change::default();
         match build {
@@ -164,7 +163,6 @@ impl Source<'_> {
 
     /// The change that adds a consumer of a topic: with the settings of the member `like`, or else
     /// in a new group.
-    #[doc(hidden)]
     pub fn add_member(&self, topic: &str, like: Option<&str>) -> Result<Change, Refusal> {
         let schedule = &self.plan.schedule;
         let letters =

@@ -1,5 +1,4 @@
-//! Internal, and no part of the released interface: any setting of one part of the cluster, as the
-//! menus of the picture change it.
+//! Any setting of one part of the cluster, as the menus of the picture change it.
 
 use super::{Change, Place, Refusal, Source, add_line, keep_columns, places, without_words};
 use crate::ast::{Line, Statement};
@@ -43,7 +42,6 @@ impl<'a> Source<'a> {
     }
 
     /// The value that the script writes for the owner itself.
-    #[doc(hidden)]
     pub fn written(&self, owner: &Owner, key: &str) -> Option<&'a str> {
         let last = self.places_of(owner).iter().rev().find_map(|place| place.get(key))?;
         Some(&self.text[last.value.span.range()])
@@ -59,7 +57,6 @@ impl<'a> Source<'a> {
     }
 
     /// The value that holds if the owner has none of its own; `None` if that is no single value.
-    #[doc(hidden)]
     pub fn inherited(&self, owner: &Owner, key: &str) -> Option<&'a str> {
         let roles: &[&str] = match owner {
             Owner::Producer(_) => &["producer"],
@@ -79,7 +76,6 @@ impl<'a> Source<'a> {
     }
 
     /// A producer's settings that rule out idempotence, and so transactions, with their values.
-    #[doc(hidden)]
     pub fn against_idempotence(
         &self,
         owner: &Owner,
@@ -99,7 +95,6 @@ impl<'a> Source<'a> {
 
     /// The change that gives a setting this value. An empty value takes the setting out.
     /// Idempotence and transactions also get the other settings that they need.
-    #[doc(hidden)]
     pub fn put(&self, owner: &Owner, key: &str, value: &str) -> Result<Change, Refusal> {
         let (places, mut change) = (self.places_of(owner), Change::default());
         match (owner, places.last()) {

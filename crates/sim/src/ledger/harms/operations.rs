@@ -83,14 +83,12 @@ fn is_restarting(run: &Run) -> bool {
 
 impl History {
     /// When the process of a broker was first in this state, at `time` or after it.
-    #[doc(hidden)]
     pub fn became(&self, broker: NodeId, state: Process, time: Time) -> Option<Time> {
         let states = &self.broker(broker)?.states;
         states.iter().find(|(at, now, _)| *at >= time && *now == state).map(|(at, ..)| *at)
     }
 
     /// When a broker that went down at a time ran again, and was in sync in all of its partitions.
-    #[doc(hidden)]
     pub fn back_in_sync(&self, broker: NodeId, down: Time) -> Option<Time> {
         let started = self.became(broker, Process::Starting, down)?;
         let mut back = self.became(broker, Process::Running, started)?;

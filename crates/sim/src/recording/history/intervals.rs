@@ -12,21 +12,18 @@ impl PartitionHistory {
         &self.changes[..self.changes.partition_point(|(at, ..)| *at <= time)]
     }
 
-    /// Internal: the change in force at a time; none before its creation or after its deletion.
-    #[doc(hidden)]
+    /// The change in force at a time; none before its creation or after its deletion.
     pub fn change_at(&self, time: Time) -> Option<&(Time, FactId, PartitionChange)> {
         self.changes_until(time).last().filter(|it| it.2.cause != ChangeCause::TopicDeleted)
     }
 
-    /// Internal: when its topic was deleted.
-    #[doc(hidden)]
+    /// When its topic was deleted.
     pub fn deleted_at(&self) -> Option<Time> {
         let (time, _, last) = self.changes.last()?;
         (last.cause == ChangeCause::TopicDeleted).then_some(*time)
     }
 
-    /// Internal: a time, or that of its deletion if that is earlier.
-    #[doc(hidden)]
+    /// A time, or that of its deletion if that is earlier.
     pub fn exists_until(&self, time: Time) -> Time {
         self.deleted_at().map_or(time, |deleted| deleted.min(time))
     }
