@@ -30,9 +30,7 @@ const ELSEWHERE = {
 };
 
 const listing = ["ls-files", "--cached", "--others", "--exclude-standard", "*.md"];
-/** A page at a path that a release printed only links to the document. The site has that document under the old address. */
-const hasMoved = (file) => /^docs\/[^/]+$/.test(file) && read(file).startsWith("# This page has moved\n");
-const files = execFileSync("git", listing, { cwd: root, encoding: "utf8" }).split("\n").filter((file) => !hasMoved(file));
+const files = execFileSync("git", listing, { cwd: root, encoding: "utf8" }).split("\n");
 
 /** The English document of which a file is a translation, or the file itself. */
 const english = (file) => file.replace(/\.zh-(CN|TW)\.md$/, ".md").replace("docs/zh-CN/", "docs/");
@@ -123,11 +121,11 @@ const GROUPS = {
   service: ["cluster", "language", "ci"],
   authors: ["pictures", "embedding", "documentation-tools", "writing-lessons"],
   reference: [
-    "settings", "errors/index", "glossary", "protocol/index", "script-details", "thresholds", "playground-details", "element", "drill-rules", "setup-files", "log-rules", "scenarios", "running-cluster", "javascript", "several-machines",
+    "settings", "errors/index", "glossary", "protocol/index", "script-details", "thresholds", "playground-details", "element", "drill-rules", "setup-files", "log-rules", "scenarios", "running-cluster", "commands", "javascript", "several-machines",
     "json", "why-json", "before-after-json", "drill-json", "incident-json", "test-json", "cluster-json",
   ],
   judge: ["fidelity", "evidence", "recorded-clusters", "kafka-bugs-reports", "changelog"],
-  develop: ["contributing", "architecture", "dependencies", "speed", "voice", "security"],
+  develop: ["contributing", "publishing", "architecture", "dependencies", "speed", "voice", "security"],
 };
 const named = new Set(Object.values(GROUPS).flat());
 const others = documents.map((document) => placeOf(document).replace(/\.md$/, ""));
