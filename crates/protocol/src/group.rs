@@ -13,7 +13,6 @@ pub(crate) mod member;
 mod migration;
 mod offsets;
 mod record;
-mod released;
 mod state;
 
 pub(crate) use assignor::by_range;

@@ -13,8 +13,7 @@
 //! - A node says what it waits for (`wait.rs`), with the condition that decides.
 //! - Work follows what changes. A broker reads only the active partitions of a fetch session
 //!   (`broker/hosted.rs`), and snapshots share the others.
-//! - No rule asks whether a script or a program is calling. `group/released.rs` converts the
-//!   released calls of groups.
+//! - No rule asks whether a script or a program is calling.
 //! - The controller gives out the ids of new topics and partitions, never twice.
 //! - Topics' settings have one table (`metadata/settings.rs`).
 

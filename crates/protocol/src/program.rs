@@ -17,8 +17,8 @@ use crate::types::{Offset, PartitionId, ProducerId, RecordBatch};
 use std::rc::Rc;
 
 pub use crate::group::calls::{
-    AWAY, Commit, GroupDescription, Join, Joined, MemberAnswer, MemberCall, Newcomer, Offer,
-    Pattern, Report, Share, Topics,
+    AWAY, Commit, GroupDescription, Join, Joined, MemberCall, Newcomer, Offer, Pattern, Report,
+    Share, Topics,
 };
 pub use crate::group::member::Member;
 

@@ -3,7 +3,7 @@
 
 use crate::Cluster;
 use highwater_protocol::group::{GroupKey, MemberId, NO_GENERATION};
-use highwater_protocol::message::{GroupCall, GroupRequest, Message};
+use highwater_protocol::message::{GroupRequest, Message};
 use highwater_protocol::program::MemberCall;
 use highwater_protocol::{ErrorCode, Micros, Time};
 use highwater_sim::journal::{Outside, Request, Socket};
@@ -36,9 +36,13 @@ impl Cluster {
             own.socket = partition.and_then(|it| it.leader).and_then(|leader| self.accept(leader));
             own.due = now + RETRY;
             let Some(socket) = own.socket else { continue };
-            let (group, member, call) =
-                (own.group, own.member, GroupCall::Program(MemberCall::Leave));
-            let request = GroupRequest { group, member, generation: NO_GENERATION, call };
+            let request = GroupRequest {
+                group: own.group,
+                member: own.member,
+                instance: None,
+                generation: NO_GENERATION,
+                call: MemberCall::Leave,
+            };
             self.sockets.entry(socket).or_default().sent = 1;
             self.state.append(Outside::Request(socket, 1, Request::Group(Box::new(request))));
         }

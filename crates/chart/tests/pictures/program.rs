@@ -7,7 +7,7 @@ use highwater_chart::{
 };
 use highwater_protocol::group::{CommittedOffset, GroupId, GroupKey, MemberId, NO_GENERATION};
 use highwater_protocol::message::{
-    AdminRequest, Assignment, GroupCall, GroupRequest, ProducePartition, ProduceRequest,
+    AdminRequest, Assignment, GroupRequest, ProducePartition, ProduceRequest,
 };
 use highwater_protocol::program::{Handle, MemberCall, Query};
 use highwater_protocol::topic::Creation;
@@ -81,7 +81,8 @@ fn commit(run: &mut Run, name: &str, partition: PartitionId, offset: i64) {
         group: GroupKey { id: GroupId(0), partition: Some(PartitionId(holder)) },
         member: MemberId { consumer: run.program_node().expect("live"), incarnation: 0 },
         generation: NO_GENERATION,
-        call: GroupCall::Program(MemberCall::Commit(vec![(offset, Handle::default())], None)),
+        instance: None,
+        call: MemberCall::Commit(vec![(offset, Handle::default())], None),
     };
     send(run, leader.0, Request::Group(request.into()));
 }

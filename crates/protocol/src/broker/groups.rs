@@ -5,13 +5,13 @@ use super::coordinator::Coordinator;
 use super::{Broker, Timer};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::group::calls::{Address, Sender};
+use crate::group::calls::Sender;
 use crate::group::{self, Effects, Group, GroupId, NO_GENERATION, Record};
 use crate::internal::Content;
 use crate::io::Outbox;
 use crate::message::{GroupAnswer, GroupRequest, GroupResponse, RequestId};
 use crate::partition::Partition;
-use crate::program::{Commit, GroupDescription, MemberAnswer, MemberCall};
+use crate::program::{Commit, GroupDescription, Joined, MemberCall};
 use crate::time::{Micros, Time};
 use crate::transaction::{Decision, Identity};
 use crate::types::{Acks, NodeId, Offset, PartitionId, ProducerId};
@@ -62,7 +62,7 @@ impl Groups {
 struct Waiting {
     required: Offset,
     expires: Time,
-    to: Address,
+    to: RequestId,
     /// `None` for a JoinGroup: it fails like the others, but its group answers it.
     response: Option<GroupResponse>,
 }
@@ -86,7 +86,7 @@ impl Broker {
     }
 
     pub(super) fn handle_group(&mut self, to: RequestId, request: &GroupRequest, out: &mut Outbox) {
-        let (sender, call) = (request.sender(to), request.member_call());
+        let (sender, call) = (request.sender(to), request.call.clone());
         if matches!(call, MemberCall::FindCoordinator) {
             return self.respond(to, Box::new(self.find_coordinator(request)), out);
         }
@@ -95,7 +95,7 @@ impl Broker {
             return self.respond(to, Box::new(request.refusal(ErrorCode::NotCoordinator)), out);
         };
         if let Err(error) = self.serve_group(&mut shard, sender, call, out) {
-            self.send_to(sender.address, request.refusal(error), out);
+            self.send_to(sender.request, request.refusal(error), out);
         }
         self.put_back(shard, out);
     }
@@ -116,7 +116,7 @@ impl Broker {
         out: &mut Outbox,
     ) -> Result<(), ErrorCode> {
         shard.check_loaded(out.now())?;
-        let (id, to) = (sender.group, sender.address);
+        let (id, to) = (sender.group, sender.request);
         let group = Group::of(&mut shard.state.groups, id);
         let answer = match call {
             MemberCall::Commit(offsets, transaction) => {
@@ -124,13 +124,13 @@ impl Broker {
             }
             MemberCall::FetchOffsets => group.fetch_offsets(sender)?,
             MemberCall::FetchStableOffsets(wanted) => group.stable_offsets(&wanted)?,
-            MemberCall::Describe => MemberAnswer::Described(group.describe()),
+            MemberCall::Describe => GroupAnswer::DescribeGroups(group.describe()),
             MemberCall::Delete => {
                 group.check_deletion()?;
                 self.write_group(shard.partition, (id, Record::Deleted), None, out)?;
                 shard.state.delete_offsets(id, &|_| true, out);
                 shard.state.groups.retain(|group| group.id != id);
-                MemberAnswer::Deleted
+                GroupAnswer::DeleteGroups
             }
             MemberCall::DeleteOffsets(partitions) => {
                 let (used, unused) = group.split_by_use(&partitions, &self.known.image)?;
@@ -139,7 +139,7 @@ impl Broker {
                     self.write_group(shard.partition, (id, record), None, out)?;
                     shard.state.delete_offsets(id, &|own| unused.contains(&own), out);
                 }
-                MemberAnswer::OffsetsDeleted(used)
+                GroupAnswer::OffsetDelete(used)
             }
             call => {
                 if matches!(call, MemberCall::Join(_)) && self.is_new_coordinator() {
@@ -148,7 +148,7 @@ impl Broker {
                 return self.change(shard, id, out, |own, all| own.handle(sender, &call, all));
             }
         };
-        self.answer(shard, to, success(GroupAnswer::Program(answer)), out);
+        self.answer(shard, to, success(answer), out);
         Ok(())
     }
 
@@ -187,7 +187,7 @@ impl Broker {
             shard.state.commits.extend(offsets.iter().map(|commit| (end, id, *commit)));
             GroupAnswer::OffsetCommit
         };
-        self.answer(shard, sender.address, success(answer), out);
+        self.answer(shard, sender.request, success(answer), out);
         Ok(())
     }
 
@@ -254,19 +254,17 @@ impl Broker {
     fn answer(
         &mut self,
         shard: &mut Shard,
-        to: Address,
+        to: RequestId,
         response: GroupResponse,
         out: &mut Outbox,
     ) {
         let waits = match &response.answer {
-            GroupAnswer::JoinGroup(_) => false,
             // Only a join without a rebalance writes the membership.
-            GroupAnswer::Program(MemberAnswer::Joined(joined)) => {
+            GroupAnswer::JoinGroup(joined) => {
                 response.error.is_none() && (joined.replaced.is_some() || joined.leader.is_none())
             }
             GroupAnswer::OffsetCommit
             | GroupAnswer::TxnOffsetCommit
-            | GroupAnswer::Program(MemberAnswer::Synced(_))
             | GroupAnswer::SyncGroup(_) => response.error.is_none(),
             _ => self.is_new_coordinator(),
         };
@@ -276,11 +274,11 @@ impl Broker {
         }
     }
 
-    fn send_to(&mut self, to: Address, response: GroupResponse, out: &mut Outbox) {
-        self.respond(to.request, Box::new(to.fit(response)), out);
+    fn send_to(&mut self, to: RequestId, response: GroupResponse, out: &mut Outbox) {
+        self.respond(to, Box::new(response), out);
     }
 
-    fn wait(&self, shard: &mut Shard, to: Address, response: Option<GroupResponse>, now: Time) {
+    fn wait(&self, shard: &mut Shard, to: RequestId, response: Option<GroupResponse>, now: Time) {
         let required = self.partition(shard.partition).map_or(0, |it| it.log.log_end_offset());
         let expires = now + self.known.config.offsets_commit_timeout_ms;
         shard.state.waiting.push_back(Waiting { required, expires, to, response });
@@ -382,7 +380,7 @@ impl Broker {
         let Waiting { to, response, .. } = waiting;
         let join = || {
             let is_open = shard.state.groups.iter_mut().any(|group| group.withdraw(to));
-            is_open.then(|| success(GroupAnswer::JoinGroup(Vec::new())))
+            is_open.then(|| success(GroupAnswer::JoinGroup(Joined::default())))
         };
         if let Some(response) = response.or_else(join) {
             self.send_to(to, GroupResponse { error, ..response }, out);

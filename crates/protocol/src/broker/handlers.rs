@@ -328,7 +328,7 @@ impl Broker {
 
 /// How many records a group's coordinator appends for a request, whatever the group's state is.
 fn records_of(request: &GroupRequest) -> usize {
-    match request.member_call() {
+    match &request.call {
         // With KIP-848, a member joins with epoch 0, and leaves with a negative one.
         MemberCall::Report(_) => usize::from(request.generation <= 0),
         MemberCall::Commit(offsets, _) => offsets.len(),

@@ -91,7 +91,7 @@ fn writes(
             let producer = Identity { id: batch.producer_id, epoch: batch.producer_epoch };
             (request.transaction?, producer, &request.partitions[..], None)
         }
-        Message::GroupRequest(request) => match request.member_call() {
+        Message::GroupRequest(request) => match request.call {
             MemberCall::Commit(_, Some((key, producer))) => {
                 (key, producer, &[][..], request.group.partition)
             }

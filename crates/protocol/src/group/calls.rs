@@ -1,5 +1,4 @@
-//! What a coordinator is asked, and what it answers. `released.rs` brings the calls of the released
-//! interface into this form.
+//! What a coordinator is asked, and what it answers.
 
 use super::member::Member;
 use super::{CommittedOffset, GroupId, GroupProtocol, MemberId, Subscription};
@@ -23,17 +22,10 @@ impl Handle {
 /// A committed offset with its metadata string.
 pub type Commit = (CommittedOffset, Handle);
 
-/// Where a response goes, and in which form.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Address {
-    pub request: RequestId,
-    pub(super) is_released: bool,
-}
-
 /// Who the sender of a call says that it is.
 #[derive(Clone, Copy)]
 pub(crate) struct Sender<'a> {
-    pub address: Address,
+    pub request: RequestId,
     pub group: GroupId,
     pub id: MemberId,
     /// `group.instance.id`.
@@ -63,6 +55,17 @@ pub enum MemberCall {
     Describe,
     Delete,
     DeleteOffsets(Vec<PartitionId>),
+}
+
+impl MemberCall {
+    /// A commit of offsets that have no metadata.
+    pub(crate) fn commit(
+        offsets: &[CommittedOffset],
+        transaction: Option<(TransactionKey, Identity)>,
+    ) -> MemberCall {
+        let commits = offsets.iter().map(|offset| (*offset, Handle::default()));
+        MemberCall::Commit(commits.collect(), transaction)
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -142,19 +145,6 @@ pub struct Report {
     pub owned: Option<Vec<PartitionId>>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum MemberAnswer {
-    Joined(Joined),
-    Synced(Share),
-    /// With the partitions that have an offset in an open transaction (R11.8).
-    Offsets(Vec<Commit>, Vec<PartitionId>),
-    /// `None` if the coordinator knows no such group.
-    Described(Option<GroupDescription>),
-    Deleted,
-    /// With the partitions that keep their offsets, because a member subscribes to them.
-    OffsetsDeleted(Vec<PartitionId>),
-}
-
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Joined {
     pub protocol_type: Handle,
@@ -165,6 +155,18 @@ pub struct Joined {
     pub members: Vec<Member>,
     /// The static member whose assignment it takes over, so that nobody has to assign (R10.15).
     pub replaced: Option<MemberId>,
+}
+
+impl Joined {
+    /// What the leader has to assign: each member's subscription, in the order of their ranges.
+    pub(crate) fn subscriptions(&self) -> Vec<(MemberId, Subscription)> {
+        let members = if self.replaced.is_some() { &[] } else { &self.members[..] };
+        let entry = |index: usize| match members[index].topics {
+            Some(Topics::Of(subscription)) => (members[index].id, subscription),
+            _ => (members[index].id, Subscription::default()),
+        };
+        Member::ranked(members).into_iter().map(entry).collect()
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,14 +2,14 @@
 //! R10.10).
 
 use super::admission::Joiner;
-use super::calls::{Address, Sender};
+use super::calls::Sender;
 use super::member::Member;
 use super::state::{Effects, Group, InitialDelay, State};
 use super::{Departure, GroupProtocol, MemberId};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
-use crate::message::{GroupAnswer, GroupResponse};
-use crate::program::{Handle, Join, Joined, MemberAnswer, Share};
+use crate::message::{GroupAnswer, GroupResponse, RequestId};
+use crate::program::{Handle, Join, Joined, Share};
 use crate::time::{Micros, Time};
 
 /// With rebalance timeouts of 0, time would stand still while only static members are awaited.
@@ -23,7 +23,7 @@ impl Group {
         join: &Join,
         effects: &mut Effects,
     ) {
-        let (to, was_empty) = (sender.address, self.members.is_empty());
+        let (to, was_empty) = (sender.request, self.members.is_empty());
         // A member that has only missed an answer gets it again. The leader may have news.
         if let Joiner::Known(index) = joiner
             && self.members[index].offer.as_ref() == Some(&join.offer)
@@ -134,23 +134,23 @@ impl Group {
 
     /// The answer to a member's JoinGroup.
     fn joined(&self, index: usize, replaced: Option<MemberId>) -> GroupAnswer {
-        GroupAnswer::Program(MemberAnswer::Joined(Joined {
+        GroupAnswer::JoinGroup(Joined {
             protocol_type: self.protocol_type,
             assignor: self.assignor,
             leader: Some(self.members[0].id),
             members: if index == 0 { self.members.clone() } else { Vec::new() },
             replaced,
-        }))
+        })
     }
 
-    fn ask_to_join(&self, to: Address, answer: GroupAnswer, effects: &mut Effects) {
+    fn ask_to_join(&self, to: RequestId, answer: GroupAnswer, effects: &mut Effects) {
         let error = ErrorCode::RebalanceInProgress;
         effects.replies.push((to, GroupResponse { error, generation: self.generation, answer }));
     }
 
     pub(super) fn sync(
         &mut self,
-        to: Address,
+        to: RequestId,
         index: usize,
         shares: &[(MemberId, Share)],
         effects: &mut Effects,
@@ -159,7 +159,7 @@ impl Group {
         if matches!(self.state, State::PreparingRebalance { .. })
             || is_guest && self.has_overtaken(index)
         {
-            return self.ask_to_join(to, GroupAnswer::SyncGroup(Vec::new()), effects);
+            return self.ask_to_join(to, GroupAnswer::SyncGroup(Share::default()), effects);
         }
         let member = &mut self.members[index];
         (member.is_waiting, member.request, member.acts_by) = (true, Some(to), Time::NEVER);
@@ -181,12 +181,12 @@ impl Group {
             member.is_waiting = false;
             member.renew_session(effects.out.now());
             let share = Share { bytes: member.assignment, partitions: member.assigned.clone() };
-            effects.reply(to, self.generation, GroupAnswer::Program(MemberAnswer::Synced(share)));
+            effects.reply(to, self.generation, GroupAnswer::SyncGroup(share));
         }
     }
 
     /// The answer to a heartbeat is how a member learns of a rebalance.
-    pub(super) fn heartbeat(&mut self, to: Address, index: usize, effects: &mut Effects) {
+    pub(super) fn heartbeat(&mut self, to: RequestId, index: usize, effects: &mut Effects) {
         let now = effects.out.now();
         self.members[index].renew_session(now);
         if matches!(self.state, State::PreparingRebalance { .. })

@@ -54,7 +54,7 @@ impl Group {
         let member = &self.members[index];
         let interval = interval.unwrap_or(effects.config.group_consumer_heartbeat_interval_ms);
         let answer = GroupAnswer::ConsumerGroupHeartbeat(member.assigned.clone(), interval);
-        effects.reply(sender.address, member.epoch, answer);
+        effects.reply(sender.request, member.epoch, answer);
         Ok(())
     }
 
@@ -88,7 +88,7 @@ impl Group {
             self.remove(index, Departure::Left, effects);
         }
         let answer = GroupAnswer::ConsumerGroupHeartbeat(Vec::new(), Micros::ZERO);
-        effects.reply(sender.address, NO_GENERATION, answer);
+        effects.reply(sender.request, NO_GENERATION, answer);
         Ok(())
     }
 

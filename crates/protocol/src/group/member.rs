@@ -1,7 +1,8 @@
 //! One member as its coordinator knows it.
 
-use super::calls::{Address, Sender};
+use super::calls::Sender;
 use super::{Departure, MemberId};
+use crate::message::RequestId;
 use crate::metadata::MetadataImage;
 use crate::order;
 use crate::program::{Handle, Offer, Pattern, Topics};
@@ -30,7 +31,7 @@ pub struct Member {
     /// Classic: whether it has joined in this rebalance, or waits for its assignment.
     pub(super) is_waiting: bool,
     /// Classic: the JoinGroup or SyncGroup that it waits with, unless that was refused.
-    pub(super) request: Option<Address>,
+    pub(super) request: Option<RequestId>,
 
     /// This field and the next ones are those of KIP-848.
     pub epoch: i32,

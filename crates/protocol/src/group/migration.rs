@@ -7,7 +7,7 @@ use super::calls::Sender;
 use super::state::{Effects, Group, State};
 use crate::error_code::ErrorCode;
 use crate::message::GroupAnswer;
-use crate::program::{Handle, Join, Joined, MemberAnswer, Pattern};
+use crate::program::{Handle, Join, Joined, Pattern};
 use crate::time::Time;
 
 impl Group {
@@ -74,8 +74,9 @@ impl Group {
         member.renew_session(now);
         member.acts_by = now + member.rebalance_timeout;
         let (protocol_type, assignor) = (self.protocol_type, join.offer.protocols[0].0);
-        let joined = MemberAnswer::Joined(Joined { protocol_type, assignor, ..Joined::default() });
-        effects.reply(sender.address, member.epoch, GroupAnswer::Program(joined));
+        let joined =
+            GroupAnswer::JoinGroup(Joined { protocol_type, assignor, ..Joined::default() });
+        effects.reply(sender.request, member.epoch, joined);
     }
 
     /// Whether a guest's SyncGroup comes too late for the assignment that it has joined for.

@@ -4,8 +4,9 @@ use super::calls::Sender;
 use super::state::{Group, State};
 use super::{CommittedOffset, GroupProtocol, UNSTABLE_OFFSET};
 use crate::error_code::ErrorCode;
+use crate::message::GroupAnswer;
 use crate::metadata::MetadataImage;
-use crate::program::{Commit, Handle, MemberAnswer};
+use crate::program::{Commit, Handle};
 use crate::time::Time;
 use crate::transaction::Decision;
 use crate::types::{PartitionId, ProducerId};
@@ -39,7 +40,7 @@ impl Group {
     }
 
     /// The answer to OffsetFetch. With KIP-848, a sender that gives an epoch must be up to date.
-    pub fn fetch_offsets(&self, sender: Sender) -> Result<MemberAnswer, ErrorCode> {
+    pub fn fetch_offsets(&self, sender: Sender) -> Result<GroupAnswer, ErrorCode> {
         if self.protocol == GroupProtocol::Consumer
             && sender.generation >= 0
             && self.members[self.index(sender.id)?].epoch != sender.generation
@@ -47,12 +48,12 @@ impl Group {
             return Err(ErrorCode::StaleMemberEpoch);
         }
         let held = self.held.iter().map(|(_, (commit, _))| commit.partition);
-        Ok(MemberAnswer::Offsets(self.offsets.clone(), held.collect()))
+        Ok(GroupAnswer::OffsetFetch(self.offsets.clone(), held.collect()))
     }
 
     /// The committed offsets, unless a `wanted` partition has one in an open transaction (R11.8).
     /// Other such partitions are marked, since the member may get them before the response.
-    pub fn stable_offsets(&self, wanted: &[PartitionId]) -> Result<MemberAnswer, ErrorCode> {
+    pub fn stable_offsets(&self, wanted: &[PartitionId]) -> Result<GroupAnswer, ErrorCode> {
         let mut offsets = self.offsets.clone();
         for &(_, (held, metadata)) in &self.held {
             if wanted.contains(&held.partition) {
@@ -62,7 +63,7 @@ impl Group {
             let index = offsets.partition_point(|it| it.0.partition < held.partition);
             offsets.insert(index, (CommittedOffset { offset: UNSTABLE_OFFSET, ..held }, metadata));
         }
-        Ok(MemberAnswer::Offsets(offsets, Vec::new()))
+        Ok(GroupAnswer::OffsetFetch(offsets, Vec::new()))
     }
 
     /// Whether the sender may commit these offsets (R10.4).

@@ -1,15 +1,15 @@
 //! One group as its coordinator knows it, and what both protocols have in common.
 
-use super::calls::{Address, Sender};
+use super::calls::Sender;
 use super::member::Member;
 use super::{Departure, GroupId, GroupProtocol, MemberId, NO_GENERATION};
 use crate::config::BrokerConfig;
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
-use crate::message::{GroupAnswer, GroupResponse};
+use crate::message::{GroupAnswer, GroupResponse, RequestId};
 use crate::metadata::MetadataImage;
-use crate::program::{Commit, GroupDescription, Handle, MemberCall};
+use crate::program::{Commit, GroupDescription, Handle, Joined, MemberCall, Share};
 use crate::time::{Micros, Time};
 use crate::types::{NodeId, PartitionId, ProducerId};
 use crate::wait::{Timeout, Wait, WaitKind};
@@ -19,13 +19,13 @@ pub(crate) struct Effects<'a> {
     pub out: &'a mut Outbox,
     pub config: &'a BrokerConfig,
     pub image: &'a MetadataImage,
-    pub replies: Vec<(Address, GroupResponse)>,
+    pub replies: Vec<(RequestId, GroupResponse)>,
     /// Whether the membership is to be written to the log.
     pub writes_members: bool,
 }
 
 impl Effects<'_> {
-    pub(super) fn reply(&mut self, to: Address, generation: i32, answer: GroupAnswer) {
+    pub(super) fn reply(&mut self, to: RequestId, generation: i32, answer: GroupAnswer) {
         self.replies.push((to, GroupResponse { error: ErrorCode::None, generation, answer }));
     }
 }
@@ -45,8 +45,8 @@ impl State {
     /// An error for the JoinGroup or SyncGroup that a member waits with.
     fn refusal(self, error: ErrorCode) -> GroupResponse {
         let answer = match self {
-            State::PreparingRebalance { .. } => GroupAnswer::JoinGroup(Vec::new()),
-            _ => GroupAnswer::SyncGroup(Vec::new()),
+            State::PreparingRebalance { .. } => GroupAnswer::JoinGroup(Joined::default()),
+            _ => GroupAnswer::SyncGroup(Share::default()),
         };
         GroupResponse { error, generation: NO_GENERATION, answer }
     }
@@ -109,7 +109,7 @@ impl Group {
         call: &MemberCall,
         effects: &mut Effects,
     ) -> Result<(), ErrorCode> {
-        let to = sender.address;
+        let to = sender.request;
         match call {
             MemberCall::Join(join) => self.admit(sender, join, effects)?,
             MemberCall::Sync(shares) => self.sync(to, self.current(sender)?, shares, effects),
@@ -248,7 +248,7 @@ impl Group {
     }
 
     /// Forgets the request that a member waits with. Returns whether it was still unanswered.
-    pub fn withdraw(&mut self, request: Address) -> bool {
+    pub fn withdraw(&mut self, request: RequestId) -> bool {
         self.members.iter_mut().any(|it| it.request.take_if(|own| *own == request).is_some())
     }
 

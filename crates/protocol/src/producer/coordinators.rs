@@ -7,9 +7,8 @@ use crate::client::{BrokerIndex, LostRequest};
 use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::io::Outbox;
-use crate::message::{
-    GroupAnswer, GroupCall, GroupRequest, Message, TransactionCall, TransactionRequest,
-};
+use crate::message::{GroupAnswer, GroupRequest, Message, TransactionCall, TransactionRequest};
+use crate::program::MemberCall;
 use crate::time::{Micros, Time};
 use crate::transaction::Identity;
 use crate::types::NodeId;
@@ -43,7 +42,7 @@ impl Call {
         match self {
             Call::Transaction(_) => Call::Transaction(TransactionCall::FindCoordinator),
             Call::Group(request) => {
-                Call::Group(GroupRequest { call: GroupCall::FindCoordinator, ..request })
+                Call::Group(GroupRequest { call: MemberCall::FindCoordinator, ..request })
             }
         }
     }
@@ -110,10 +109,8 @@ impl Producer {
                 match member.group.partition.filter(|id| !own.may_send_to(*id)) {
                     Some(partition) => TransactionCall::AddOffsets(partition),
                     None => {
-                        let call =
-                            GroupCall::TxnOffsetCommit(offsets.clone(), own.key, own.producer?);
-                        let call = call.of_instance(member.call.parts().0);
-                        return Some(Call::Group(GroupRequest { call, ..*member }));
+                        let call = MemberCall::commit(offsets, Some((own.key, own.producer?)));
+                        return Some(Call::Group(GroupRequest { call, ..member.clone() }));
                     }
                 }
             }
@@ -178,7 +175,7 @@ impl Producer {
             Message::TransactionResponse(it) => (it.error, it.coordinator, it.producer),
             Message::GroupResponse(it) => match it.answer {
                 GroupAnswer::FindCoordinator(found) => (it.error, found, None),
-                _ => (it.error, None, None),
+                _ => (it.client_error(), None, None),
             },
             other => unreachable!("{} does not answer a producer", other.name()),
         };

@@ -7,7 +7,7 @@ use crate::call::{Answers, Call, Later, State, code};
 use crate::topics::Slot;
 use highwater_protocol::group::{CommittedOffset, NO_GENERATION};
 use highwater_protocol::message::GroupAnswer;
-use highwater_protocol::program::{Commit, MemberAnswer, MemberCall};
+use highwater_protocol::program::{Commit, MemberCall};
 use highwater_protocol::transaction::{Identity, TransactionKey};
 use highwater_protocol::{ErrorCode, PartitionId, order};
 use kafka_protocol::ResponseError;
@@ -160,7 +160,7 @@ pub(super) fn delete(
     move |_: &mut State, answers: &mut Answers| {
         let own = OffsetDeleteResponse::default();
         let kept = match group.and_then(|_| answers.member().map_err(code)) {
-            Ok(MemberAnswer::OffsetsDeleted(kept)) => kept,
+            Ok(GroupAnswer::OffsetDelete(kept)) => kept,
             other => return own.with_error_code(other.err().unwrap_or_default()),
         };
         let result = |(number, slot): Slot| match slot {
@@ -201,9 +201,7 @@ pub(super) fn fetch(
             let response = answers.group();
             let own = OffsetFetchResponseGroup::default().with_group_id(name);
             let topics = match response.answer {
-                GroupAnswer::Program(MemberAnswer::Offsets(all, open))
-                    if response.error.is_none() =>
-                {
+                GroupAnswer::OffsetFetch(all, open) if response.error.is_none() => {
                     fetched(state, wanted, (&all, if needs_stable { &open } else { &[] }), 0)
                 }
                 // Version 1 has no error for the whole group.

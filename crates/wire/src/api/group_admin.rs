@@ -4,8 +4,9 @@ use super::acls::{ON_GROUP, authorized};
 use super::groups::NOBODY;
 use crate::call::{Answers, Call, HOST, Later, State, code, text};
 use highwater_protocol::group::GroupProtocol;
+use highwater_protocol::message::GroupAnswer;
 use highwater_protocol::program::{
-    GroupDescription, Handle, Member, MemberAnswer, MemberCall, Query, QueryAnswer, Topics,
+    GroupDescription, Handle, Member, MemberCall, Query, QueryAnswer, Topics,
 };
 use highwater_protocol::{ErrorCode, PartitionId, order};
 use kafka_protocol::ResponseError;
@@ -42,8 +43,8 @@ fn described(
     protocol: GroupProtocol,
 ) -> Result<GroupDescription, (ErrorCode, Option<StrBytes>)> {
     let message = match answers.member().map_err(|error| (error, None))? {
-        MemberAnswer::Described(Some(group)) if group.protocol == protocol => return Ok(group),
-        MemberAnswer::Described(None) => format!("Group {name} not found."),
+        GroupAnswer::DescribeGroups(Some(group)) if group.protocol == protocol => return Ok(group),
+        GroupAnswer::DescribeGroups(None) => format!("Group {name} not found."),
         _ => format!("Group {name} is not a {} group.", type_name(protocol)),
     };
     Err((ErrorCode::GroupIdNotFound, Some(message.into())))

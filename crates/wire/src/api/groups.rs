@@ -7,9 +7,9 @@ use crate::call::{Answers, Call, HOST, Later, State, broker_id, code, millis, te
 use bytes::Bytes;
 use highwater_protocol::group::{GroupKey, NO_GENERATION};
 use highwater_protocol::internal::TopicRole;
-use highwater_protocol::message::{GroupAnswer, GroupCall, GroupRequest, TransactionCall};
+use highwater_protocol::message::{GroupAnswer, GroupRequest, TransactionCall};
 use highwater_protocol::program::{
-    Handle, Join, Member, MemberAnswer, MemberCall, Newcomer, Offer, Share, Topics,
+    Handle, Join, Member, MemberCall, Newcomer, Offer, Share, Topics,
 };
 use highwater_protocol::{ErrorCode, NodeId, PartitionId};
 use highwater_sim::journal::Request;
@@ -34,17 +34,23 @@ pub(super) const NOBODY: Sender = Sender("", None, NO_GENERATION);
 impl Call<'_> {
     pub(super) fn ask_group(&mut self, group: GroupKey, sender: Sender, call: MemberCall) {
         let Sender(id, instance, generation) = sender;
-        let (member, call) =
-            (self.state.member(id), GroupCall::Program(call).of_instance(instance));
-        self.ask(Request::Group(Box::new(GroupRequest { group, member, generation, call })));
+        let member = self.state.member(id);
+        let instance = instance.map(str::to_owned);
+        self.ask(Request::Group(Box::new(GroupRequest {
+            group,
+            member,
+            instance,
+            generation,
+            call,
+        })));
     }
 }
 
 impl Answers {
-    pub(super) fn member(&mut self) -> Result<MemberAnswer, ErrorCode> {
+    pub(super) fn member(&mut self) -> Result<GroupAnswer, ErrorCode> {
         let response = self.group();
         match (response.error, response.answer) {
-            (ErrorCode::None, GroupAnswer::Program(answer)) => Ok(answer),
+            (ErrorCode::None, answer) => Ok(answer),
             (error, _) => Err(error),
         }
     }
@@ -129,7 +135,7 @@ pub(super) fn join(
             Err(error) => return refusal(error.code(), request.member_id),
         };
         let mut group = match (response.error, response.answer) {
-            (ErrorCode::None, GroupAnswer::Program(MemberAnswer::Joined(group))) => group,
+            (ErrorCode::None, GroupAnswer::JoinGroup(group)) => group,
             (error @ ErrorCode::MemberIdRequired, _) => return refusal(code(error), id),
             (error, _) => return refusal(code(error), request.member_id),
         };
@@ -208,7 +214,7 @@ pub(super) fn sync(
         Sender(&request.member_id, request.group_instance_id.as_deref(), request.generation_id);
     call.ask_group(call.state.group(&request.group_id), sender, sync);
     move |state: &mut State, answers: &mut Answers| match answers.member() {
-        Ok(MemberAnswer::Synced(own)) => SyncGroupResponse::default()
+        Ok(GroupAnswer::SyncGroup(own)) => SyncGroupResponse::default()
             .with_protocol_type(request.protocol_type)
             .with_protocol_name(request.protocol_name)
             .with_assignment(state.assignment(own.bytes, &own.partitions)),

@@ -10,7 +10,7 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::group::CommittedOffset;
 use crate::io::Outbox;
-use crate::message::GroupCall;
+use crate::program::MemberCall;
 use crate::time::{Micros, Time};
 use crate::types::RecordBatch;
 use crate::wait::{Timeout, Wait, WaitKind};
@@ -260,7 +260,7 @@ impl Member {
         let mut room = consumer.config.max_poll_records;
         self.application.starts.positions.clear();
         self.application.starts.member =
-            consumer.output.as_ref().map(|_| self.signed(GroupCall::FindCoordinator));
+            consumer.output.as_ref().map(|_| self.signed(MemberCall::FindCoordinator));
         while room > 0 && consumer.has_fetched() {
             let (place, config) = (consumer.fetched[0], &consumer.config);
             let (own, before) = (&mut consumer.partitions.progress_mut()[usize::from(place)], room);

@@ -10,7 +10,7 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::group::{CommittedOffset, UNSTABLE_OFFSET};
 use crate::io::Outbox;
-use crate::message::GroupCall;
+use crate::program::{Handle, MemberCall};
 use crate::time::Time;
 use crate::types::{UNKNOWN_EPOCH, UNKNOWN_OFFSET};
 
@@ -77,11 +77,11 @@ fn offsets(consumer: &Consumer) -> Vec<CommittedOffset> {
 }
 
 /// The request for the committed offsets of new partitions.
-pub(super) fn offset_fetch(consumer: &Consumer) -> GroupCall {
+pub(super) fn offset_fetch(consumer: &Consumer) -> MemberCall {
     let new = consumer.partitions.iter().filter(|own| own.state == FetchState::AwaitCommitted);
     match consumer.config.requires_stable_offsets && consumer.features.groups_fence_transactions {
-        true => GroupCall::StableOffsetFetch(new.map(|own| own.id).collect()),
-        false => GroupCall::OffsetFetch,
+        true => MemberCall::FetchStableOffsets(new.map(|own| own.id).collect()),
+        false => MemberCall::FetchOffsets,
     }
 }
 
@@ -146,9 +146,9 @@ impl Member {
         &mut self,
         consumer: &mut Consumer,
         out: &mut Outbox,
-    ) -> Option<GroupCall> {
+    ) -> Option<MemberCall> {
         let commit = self.commits.unsent.take()?;
-        let call = GroupCall::OffsetCommit(commit.offsets.clone());
+        let call = MemberCall::commit(&commit.offsets, None);
         self.commits.in_flight = Some(commit);
         if !self.may_commit(consumer) {
             self.commit_answered(consumer, ErrorCode::UnknownMemberId, out);
@@ -203,7 +203,7 @@ impl Member {
     pub(super) fn offsets_fetched(
         &mut self,
         consumer: &mut Consumer,
-        offsets: &[CommittedOffset],
+        offsets: &[(CommittedOffset, Handle)],
         out: &mut Outbox,
     ) {
         self.commits.needs_offsets = false;
@@ -215,9 +215,10 @@ impl Member {
                 continue;
             }
             let partition = own.id;
-            let found = offsets.binary_search_by_key(&partition, |commit| commit.partition).ok();
+            let found =
+                offsets.binary_search_by_key(&partition, |(commit, _)| commit.partition).ok();
             let (offset, epoch) = found.map_or((-1, UNKNOWN_EPOCH), |index| {
-                let CommittedOffset { offset, leader_epoch, .. } = offsets[index];
+                let CommittedOffset { offset, leader_epoch, .. } = offsets[index].0;
                 (offset, if keeps_epoch { leader_epoch } else { UNKNOWN_EPOCH })
             });
             if offset == UNSTABLE_OFFSET {

@@ -10,8 +10,9 @@ use crate::event::Event;
 use crate::group::MemberId;
 use crate::io::Outbox;
 use crate::message::{
-    Channel, Connection, Envelope, GroupAnswer, GroupCall, GroupRequest, GroupResponse, Message,
+    Channel, Connection, Envelope, GroupAnswer, GroupRequest, GroupResponse, Message,
 };
+use crate::program::MemberCall;
 use crate::time::{Micros, Time};
 use crate::types::NodeId;
 use crate::wait::{Timeout, Wait, WaitKind};
@@ -97,7 +98,7 @@ impl Member {
             if self.link.search.is_none()
                 && let Some(broker) = consumer.network.any_ready_broker(out)
             {
-                let request = self.request(GroupCall::FindCoordinator);
+                let request = self.request(MemberCall::FindCoordinator);
                 self.link.search = Some((broker, consumer.network.send(broker, request, out)));
             }
             return;
@@ -109,7 +110,7 @@ impl Member {
         }
     }
 
-    fn most_urgent(&mut self, consumer: &mut Consumer, out: &mut Outbox) -> Option<GroupCall> {
+    fn most_urgent(&mut self, consumer: &mut Consumer, out: &mut Outbox) -> Option<MemberCall> {
         let call = match self.link.left_behind {
             Some((_, true)) => return self.commit_call(consumer, out),
             Some((_, false)) => self.heartbeat(consumer, out.now()),
@@ -122,25 +123,25 @@ impl Member {
         call.or_else(|| self.next_call(consumer))
     }
 
-    fn send(&mut self, call: GroupCall, consumer: &Consumer, out: &mut Outbox) {
+    fn send(&mut self, call: MemberCall, consumer: &Consumer, out: &mut Outbox) {
         let config = &consumer.config;
         let timeout = match call {
-            GroupCall::JoinGroup(_) => config.max_poll_interval_ms + JOIN_GRACE,
+            MemberCall::Join(_) => config.max_poll_interval_ms + JOIN_GRACE,
             _ => Micros::ZERO,
         };
-        self.link.is_commits_turn = matches!(call, GroupCall::ConsumerGroupHeartbeat(..));
+        self.link.is_commits_turn = matches!(call, MemberCall::Report(_));
         self.link.sent = out.now();
         let request = self.request(call);
         self.link.requester.send(timeout.max(config.request_timeout_ms), request, out);
     }
 
-    fn request(&self, call: GroupCall) -> Message {
+    fn request(&self, call: MemberCall) -> Message {
         Box::new(self.signed(call)).into()
     }
 
-    pub(super) fn signed(&self, call: GroupCall) -> GroupRequest {
+    pub(super) fn signed(&self, call: MemberCall) -> GroupRequest {
         let (group, member, generation) = (self.group, self.id, self.generation_for(&call));
-        GroupRequest { group, member, generation, call: call.of_instance(self.instance.as_deref()) }
+        GroupRequest { group, member, instance: self.instance.clone(), generation, call }
     }
 
     /// Takes the answer to FindCoordinator.
@@ -238,7 +239,7 @@ impl Member {
         failed: &GroupAnswer,
         consumer: &mut Consumer,
         out: &mut Outbox,
-    ) -> Option<GroupCall> {
+    ) -> Option<MemberCall> {
         match failed {
             _ if self.link.left_behind.is_some() || !self.link.is_known => None,
             GroupAnswer::ConsumerGroupHeartbeat(..) => self.commit_call(consumer, out),

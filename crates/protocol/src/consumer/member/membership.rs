@@ -7,8 +7,8 @@ use crate::error_code::ErrorCode;
 use crate::event::Event;
 use crate::group::{GroupProtocol, MemberId, NO_GENERATION, by_range};
 use crate::io::Outbox;
-use crate::message::{GroupAnswer, GroupCall, GroupResponse, Joining};
-use crate::program::AWAY;
+use crate::message::{GroupAnswer, GroupResponse};
+use crate::program::{AWAY, Handle, Join, MemberCall, Newcomer, Offer, Report, Share, Topics};
 use crate::time::Time;
 use crate::types::PartitionId;
 
@@ -29,9 +29,11 @@ pub(super) enum Phase {
 }
 
 impl Member {
-    pub(super) fn generation_for(&self, call: &GroupCall) -> i32 {
+    pub(super) fn generation_for(&self, call: &MemberCall) -> i32 {
         match (&self.phase, &self.instance, call) {
-            (_, Some(_), GroupCall::JoinGroup(_)) => self.generation,
+            // Like Kafka's OffsetFetch before version 9, it has no member epoch.
+            (.., MemberCall::FetchOffsets) => NO_GENERATION,
+            (_, Some(_), MemberCall::Join(_)) => self.generation,
             (Phase::Joining, ..) => 0,
             (Phase::Leaving, Some(_), _) => AWAY,
             _ => self.generation,
@@ -52,19 +54,22 @@ impl Member {
     }
 
     /// A heartbeat, if one is due.
-    pub(super) fn heartbeat(&mut self, consumer: &Consumer, now: Time) -> Option<GroupCall> {
+    pub(super) fn heartbeat(&mut self, consumer: &Consumer, now: Time) -> Option<MemberCall> {
         if self.phase != Phase::Stable || now < self.next_heartbeat {
             return None;
         }
-        Some(if is_classic(consumer) { GroupCall::Heartbeat } else { self.report(consumer) })
+        Some(if is_classic(consumer) { MemberCall::Heartbeat } else { self.report(consumer) })
     }
 
     /// The request that gets it closer to reading, if it needs one.
-    pub(super) fn next_call(&self, consumer: &Consumer) -> Option<GroupCall> {
+    pub(super) fn next_call(&self, consumer: &Consumer) -> Option<MemberCall> {
         match (&self.phase, is_classic(consumer)) {
-            (Phase::Joining, true) => Some(GroupCall::JoinGroup(self.joining(consumer))),
-            (Phase::Syncing(assignments), _) => Some(GroupCall::SyncGroup(assignments.clone())),
-            (Phase::Leaving, true) => Some(GroupCall::LeaveGroup),
+            (Phase::Joining, true) => Some(MemberCall::Join(Box::new(self.join(consumer)))),
+            (Phase::Syncing(assignments), _) => {
+                let share = |(id, partitions)| (id, Share { bytes: None, partitions });
+                Some(MemberCall::Sync(assignments.iter().cloned().map(share).collect()))
+            }
+            (Phase::Leaving, true) => Some(MemberCall::Leave),
             (Phase::Joining | Phase::Leaving, false) => Some(self.report(consumer)),
             (Phase::Stable | Phase::Standalone, _) if self.commits.needs_offsets => {
                 Some(super::commits::offset_fetch(consumer))
@@ -73,19 +78,31 @@ impl Member {
         }
     }
 
-    fn joining(&self, consumer: &Consumer) -> Joining {
-        Joining {
-            subscription: self.subscription,
+    /// It brings its own id. A static member that has a generation has used that id before.
+    fn join(&self, consumer: &Consumer) -> Join {
+        let is_known = self.instance.is_some() && self.generation > 0;
+        let protocols = vec![(Handle::RANGE, Handle::default())];
+        Join {
+            offer: Offer { protocol_type: Handle::CONSUMER, protocols },
+            topics: Some(Topics::Of(self.subscription)),
+            owned: Vec::new(),
             session_timeout: consumer.config.session_timeout_ms,
+            checks_session: false,
             rebalance_timeout: consumer.config.max_poll_interval_ms,
+            newcomer: (!is_known).then_some(Newcomer::JoinsAtOnce),
         }
     }
 
     /// A heartbeat of KIP-848, with the partitions that it has or is about to take.
-    fn report(&self, consumer: &Consumer) -> GroupCall {
+    fn report(&self, consumer: &Consumer) -> MemberCall {
         let held = consumer.partitions.iter().filter(|own| own.state != FetchState::Unassigned);
         let owned = held.map(|own| own.id).chain(self.target.iter().flatten().copied());
-        GroupCall::ConsumerGroupHeartbeat(self.joining(consumer), owned.collect())
+        MemberCall::Report(Box::new(Report {
+            topics: Some(Topics::Of(self.subscription)),
+            rebalance_timeout: Some(consumer.config.max_poll_interval_ms),
+            owned: Some(owned.collect()),
+            ..Report::default()
+        }))
     }
 
     /// Takes a response of a broker that is the coordinator.
@@ -95,13 +112,15 @@ impl Member {
         response: &GroupResponse,
         out: &mut Outbox,
     ) {
-        let (now, error) = (out.now(), response.error);
+        let (now, error) = (out.now(), response.client_error());
         if response.answer == GroupAnswer::OffsetCommit {
             self.commit_answered(consumer, error, out);
         }
         let is_joining = matches!(self.phase, Phase::Joining | Phase::Syncing(_));
         match (&response.answer, error) {
-            (GroupAnswer::OffsetFetch(offsets), _) => self.offsets_fetched(consumer, offsets, out),
+            (GroupAnswer::OffsetFetch(offsets, _), _) => {
+                self.offsets_fetched(consumer, offsets, out)
+            }
             (GroupAnswer::LeaveGroup, _) => self.leave_answered(),
             (GroupAnswer::ConsumerGroupHeartbeat(..), _)
                 if self.phase == Phase::Leaving && response.generation == NO_GENERATION =>
@@ -111,12 +130,12 @@ impl Member {
             (_, ErrorCode::FencedInstanceId | ErrorCode::UnreleasedInstanceId) => {
                 self.fail(consumer, error, out);
             }
-            (GroupAnswer::JoinGroup(members), ErrorCode::None) if is_joining => {
+            (GroupAnswer::JoinGroup(joined), ErrorCode::None) if is_joining => {
                 (self.phase, self.generation) =
-                    (Phase::Syncing(by_range(members)), response.generation);
+                    (Phase::Syncing(by_range(&joined.subscriptions())), response.generation);
             }
-            (GroupAnswer::SyncGroup(assigned), ErrorCode::None) if is_joining => {
-                (self.phase, self.target) = (Phase::Stable, Some(assigned.clone()));
+            (GroupAnswer::SyncGroup(share), ErrorCode::None) if is_joining => {
+                (self.phase, self.target) = (Phase::Stable, Some(share.partitions.clone()));
                 (self.heard, self.next_heartbeat) =
                     (now, now + consumer.config.heartbeat_interval_ms);
             }

@@ -9,7 +9,7 @@ use crate::ledger::Sources;
 use crate::ledger::groups::key;
 use crate::recording::value_runs::ValueRuns;
 use highwater_protocol::group::{GroupId, MemberId, NO_GENERATION};
-use highwater_protocol::message::{FetchPartitionResponse, GroupCall, GroupRequest};
+use highwater_protocol::message::{FetchPartitionResponse, GroupRequest};
 use highwater_protocol::program::{Handle, MemberCall};
 use highwater_protocol::{BatchKind, Offset, PartitionId, RecordBatch};
 use sharing::Sharing;
@@ -168,9 +168,9 @@ impl Reads {
             group.clients.insert(client);
             self.memberships.entry(client).or_default().insert(id, request.member);
         }
-        let (offsets, transaction) = match request.call.parts().1 {
-            GroupCall::Program(MemberCall::Commit(offsets, transaction)) => (offsets, transaction),
-            GroupCall::Program(MemberCall::Delete | MemberCall::DeleteOffsets(_)) => {
+        let (offsets, transaction) = match &request.call {
+            MemberCall::Commit(offsets, transaction) => (offsets, transaction),
+            MemberCall::Delete | MemberCall::DeleteOffsets(_) => {
                 let all = self.partitions.values_mut().filter_map(|own| own.groups.get_mut(&id));
                 return all.for_each(|own| own.is_deleting = true);
             }
