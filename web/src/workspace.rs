@@ -4,7 +4,7 @@
 
 use crate::brought::{Answer, Does, Heard, Patch, Place, Subject};
 use crate::browser::brought::{self, Brought, Readers, Reply};
-use crate::browser::{clock, dom, single};
+use crate::browser::{clock, single};
 use crate::i18n::{self, Lang};
 use crate::msg::{Desk, Msg, Own};
 use crate::shared::Shared;
@@ -87,8 +87,9 @@ pub fn listen(engine: &Store) {
     brought::listen(|brought| match brought {
         Brought::Files(files) if files.len() == 1 && files[0].type_().starts_with("image/") => {
             wasm_bindgen_futures::spawn_local(async move {
-                let bytes = dom::bytes_of(&files[0]).await.unwrap_or_default();
-                read(|it| it.engine.clone()).send(Msg::Own(Own::ImportFile(bytes)));
+                if let Some(import) = brought::import(&files[0]).await {
+                    read(|it| it.engine.clone()).send(Msg::Own(import));
+                }
             });
         }
         _ if single::is_open() => wasm_bindgen_futures::spawn_local(open_without_readers(brought)),
@@ -98,14 +99,15 @@ pub fn listen(engine: &Store) {
 
 /// A single HTML file opens scripts and lessons. For anything else, it says that it has no readers.
 async fn open_without_readers(brought: Brought) {
-    let text = match brought {
-        Brought::Text(text) => Some(text),
-        Brought::Files(files) => brought::text_of_one(&files).await,
+    let import = match brought {
+        Brought::Text(text) => Some(Own::ImportFile { bytes: text.clone().into_bytes(), text }),
+        Brought::Files(files) if files.len() == 1 => brought::import(&files[0]).await,
+        Brought::Files(_) => None,
     };
     // A few words in one line are more likely an error's name.
-    let script = text.filter(|text| text.trim().contains('\n') && is_for_editor(text));
-    let import = |text: String| Msg::Own(Own::ImportFile(text.into_bytes()));
-    read(|it| it.engine.clone()).send(script.map_or(Msg::Desk(Desk::Brought), import));
+    let is_script = |text: &str| text.trim().contains('\n') && is_for_editor(text);
+    let script = import.filter(|it| matches!(it, Own::ImportFile { text, .. } if is_script(text)));
+    read(|it| it.engine.clone()).send(script.map_or(Msg::Desk(Desk::Brought), Msg::Own));
 }
 
 /// The last edit of a file counts.

@@ -57,7 +57,7 @@ impl TextFile {
 pub fn read_text(from: impl Read) -> Result<Text, ReadError> {
     let mut bytes = Vec::new();
     from.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes).map_err(ReadError::Io)?;
-    Text::decode(&bytes).map_err(ReadError::Text)
+    Text::decode_whole(&bytes).map_err(ReadError::Text)
 }
 
 /// `None` if there are more than `most` bytes.
@@ -96,12 +96,10 @@ pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), 
         Ok(_) => {
             // A picture can be larger than any file that is read as input.
             let old = fs::read(path)?;
-            let start = String::from_utf8_lossy(&old[..old.len().min(4_096)]);
-            if !old.is_empty() && !is_ours(start.trim_start_matches('\u{feff}')) {
+            let form = Text::decode(&old[..old.len().min(4_096)]);
+            if !old.is_empty() && !is_ours(form.raw()) {
                 return Err(WriteError::Foreign);
             }
-            let form = start.split_inclusive('\n').next().unwrap_or_default();
-            let form = Text::decode(form.as_bytes()).unwrap_or_default();
             write(path, &form.encode(&form.with_line_ends(text)), Some(&old))
         }
     }

@@ -111,7 +111,7 @@ pub fn one_line(message: &str) -> String {
     if line.trim_start().starts_with("::") { line.replacen("::", "./::", 1) } else { line }
 }
 
-/// The text of a file that is no script, so it may be larger and in any encoding.
+/// The text of a file that is no script, so it may be larger, and only its ASCII counts.
 pub fn read(argument: &str, name: &str, lang: Lang) -> Result<String, Failure> {
     let bytes = match argument {
         "-" => files::read_at_most(io::stdin().lock(), FILE_MAX),
@@ -123,12 +123,7 @@ pub fn read(argument: &str, name: &str, lang: Lang) -> Result<String, Failure> {
     let bytes = bytes.map_err(|error| ReadError::Io(error).about(name, lang))?;
     let too_large = || format!("{name}: {}", Problem::TooLarge.message(lang));
     // A patch has to match the file's own line ends.
-    let text = String::from_utf8(bytes.ok_or_else(too_large)?).map_err(|error| error.into_bytes());
-    Ok(match text {
-        Ok(text) if !text.contains(['\0', '\u{feff}']) => text,
-        Ok(text) => import::decode(text.as_bytes()),
-        Err(bytes) => import::decode(&bytes),
-    })
+    Ok(highwater_scenario::text::Text::decode(&bytes.ok_or_else(too_large)?).raw().to_owned())
 }
 
 /// The setups in files that a command was given in place of a script, with their names. `None` if

@@ -7,7 +7,7 @@ use crate::{Answer, json, terminal};
 use clap::Args;
 use highwater_lookup::{Entry, Headings, Reply, Written};
 use highwater_scenario::Lang;
-use highwater_scenario::text::Text;
+use highwater_scenario::text::{Text, TextError, has_zero_bytes};
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::Path;
@@ -80,8 +80,11 @@ fn read(from: io::Result<impl Read>, name: &str, lang: Lang) -> Result<String, F
         ));
     };
     // Spellings are ASCII, so they are found in GBK and Big5 too.
-    let lossy = |_| String::from_utf8_lossy(&bytes).into_owned();
-    Ok(Text::decode(&bytes).map_or_else(lossy, |text| text.normalized()))
+    let text = Text::decode(&bytes).normalized();
+    if has_zero_bytes(&text) {
+        return Err(ReadError::Text(TextError::ZeroBytes).about(name, lang));
+    }
+    Ok(text)
 }
 
 fn list(as_json: bool, lang: Lang, out: &mut impl Write) -> io::Result<()> {

@@ -4,6 +4,7 @@ use crate::arguments::Command;
 use crate::{files, incident, terminal};
 use clap::error::{ContextKind, ErrorKind};
 use highwater_import::{Input, Note};
+use highwater_scenario::text::Text;
 use highwater_words::{Lang, signpost};
 use std::fs::File;
 use std::path::Path;
@@ -116,7 +117,7 @@ fn kind(argument: &str) -> Option<Kind> {
         _ => {}
     }
     let bytes = files::read_at_most(File::open(path).ok()?, BYTES_MAX).ok()??;
-    let text = &highwater_import::decode(&bytes);
+    let text = &Text::decode(&bytes).normalized();
     let setup = || highwater_import::read(&[Input { name: argument, text }], None);
     if highwater_lesson::is_lesson(text) {
         Some(Kind::Document)

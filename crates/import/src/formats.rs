@@ -38,6 +38,7 @@ use crate::syntax::yaml::{self, Yaml};
 use crate::syntax::{self, Entry, hcl, shell};
 use crate::{FILE_MAX, Input, paths};
 use ensemble::Ensemble;
+use highwater_scenario::text::has_zero_bytes;
 
 /// No format that is read has longer lines, apart from JSON and from listings that lost their ends.
 const LINE_MAX: usize = 1_000_000;
@@ -159,6 +160,9 @@ fn recognise(
 ) -> Result<Format, Problem> {
     if input.text.len() > FILE_MAX {
         return Err(Problem::TooLarge);
+    }
+    if has_zero_bytes(input.text) {
+        return Err(Problem::ZeroBytes);
     }
     if others::is_of_page(input.name, input.text) {
         return Err(Problem::Unrecognised);

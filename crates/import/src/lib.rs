@@ -47,7 +47,6 @@ pub use syntax::clean;
 
 use highwater_scenario::ast::Content;
 use highwater_scenario::generation::Generation;
-use highwater_scenario::text::{Text, normalize};
 
 /// The fewest voters of which one may fail.
 const ENOUGH: usize = 3;
@@ -71,14 +70,6 @@ pub fn read(inputs: &[Input], kafka: Option<Generation>) -> Setup {
     reader.shared = syntax::variables::Shared::of(inputs);
     formats::read(inputs, &mut reader);
     complete::complete(reader, kafka)
-}
-
-/// The text of a file. Unlike a script it may have any encoding, since only its ASCII counts.
-pub fn decode(bytes: &[u8]) -> String {
-    match Text::decode(bytes) {
-        Ok(text) => text.normalized(),
-        Err(_) => normalize(&encoding_rs::UTF_8.decode(bytes).0),
-    }
 }
 
 /// Whether a text is meant as a script, perhaps one with errors: at least a third of its first

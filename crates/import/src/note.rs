@@ -3,6 +3,7 @@
 use crate::setup::{File, Place};
 use crate::spelling::letters;
 use highwater_scenario::Diagnostic;
+use highwater_scenario::text::TextError;
 use highwater_words::{Lang, texts};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -19,6 +20,7 @@ pub enum Problem {
     // Files of which nothing is read
     Unrecognised,
     TooLarge,
+    ZeroBytes,
     Expands,
     NoKafkaService,
     SourceCode { library: &'static str, line: String },
@@ -196,6 +198,7 @@ impl Problem {
         match self {
             Problem::Unrecognised => t.unrecognised.into(),
             Problem::TooLarge => t.too_large(&n(&(crate::FILE_MAX / 1_000_000))),
+            Problem::ZeroBytes => t.undecoded(&TextError::ZeroBytes.message(lang)),
             Problem::Expands => t.expands.into(),
             Problem::NoKafkaService => t.no_kafka_service.into(),
             Problem::SourceCode { library, line } => t.source_code(library, line),

@@ -25,6 +25,7 @@ use crate::syntax::yaml::{self, Yaml};
 use crate::{Input, Note, Problem, complete, paths};
 use cores::Core;
 use highwater_scenario::generation::Generation;
+use highwater_scenario::text::has_zero_bytes;
 use highwater_words::Lang;
 use std::collections::{BTreeMap, BTreeSet};
 use unread::Unread;
@@ -127,6 +128,10 @@ pub fn may_matter(input: &Input) -> bool {
     let name = paths::base(input.name);
     if others::is_of_page(input.name, input.text) {
         return false;
+    }
+    if has_zero_bytes(input.text) {
+        // macOS keeps a file's attributes in such a file.
+        return !name.starts_with("._");
     }
     let only_sets = |line: &str| line.is_empty() || line.starts_with('#') || line.contains('=');
     // It can pass a value on, or have another use for a variable that a patch would change.

@@ -1,7 +1,9 @@
 //! Text as editors save it: encodings, byte order marks, line ends and invisible characters.
 //!
-//! The tool and the page read every file through [`Text::decode`].
+//! [`Text::decode`] turns the bytes of every file into text. It brings the tables of all encodings
+//! with it, so the page's first load leaves that step to the browser, and only calls [`check`].
 
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use highwater_words::{Lang, texts};
 
 /// The largest file that is read, in bytes. Scripts are short; longer files are something else.
@@ -14,56 +16,40 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 const LINE_ENDS: [&str; 8] =
     ["\r\r\n", "\r\n", "\n", "\r", "\u{b}", "\u{85}", "\u{2028}", "\u{2029}"];
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-enum Encoding {
-    #[default]
-    Utf8,
-    Utf16Le,
-    Utf16Be,
-}
-
 /// The contents of a text file, and what it takes to write them back in the same form.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Text {
     raw: String,
-    encoding: Encoding,
-    has_bom: bool,
+    /// The encoding that its byte order mark names.
+    mark: Option<&'static Encoding>,
+    /// Whether U+FFFD stands for bytes that couldn't be decoded.
+    is_lossy: bool,
 }
 
 /// Why a file can't be read as text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TextError {
     /// It has more than [`FILE_MAX`] bytes.
     TooLarge,
     /// It has another encoding, or is no text. `line` is the first one that can't be read, from 1.
     Encoding { line: usize },
+    /// See [`has_zero_bytes`].
+    ZeroBytes,
 }
 
 impl Text {
-    /// Reads UTF-8 or UTF-16, with or without a byte order mark.
-    ///
-    /// # Errors
-    /// For anything else. Older encodings such as GBK and Big5 can't be told apart reliably.
-    pub fn decode(bytes: &[u8]) -> Result<Text, TextError> {
-        if bytes.len() > FILE_MAX {
-            return Err(TextError::TooLarge);
-        }
-        let encoding = encoding_of(bytes);
-        let decoded = match encoding {
-            Encoding::Utf8 => utf8(bytes),
-            Encoding::Utf16Le => utf16(bytes, u16::from_le_bytes),
-            Encoding::Utf16Be => utf16(bytes, u16::from_be_bytes),
-        };
-        let mut raw = decoded.map_err(|valid| {
-            let ends = lines(&valid).filter(|line| !line.end.is_empty());
-            TextError::Encoding { line: ends.count() + 1 }
-        })?;
-        let has_bom = raw.starts_with(BYTE_ORDER_MARK);
-        if has_bom {
-            raw.remove(0);
-        }
-        Ok(Text { raw, encoding, has_bom })
+    /// Reads UTF-8, or the encoding that a byte order mark names. Other bytes become U+FFFD. That
+    /// is enough for setups and logs, where only ASCII counts.
+    pub fn decode(bytes: &[u8]) -> Text {
+        let (raw, encoding, is_lossy) = UTF_8.decode(bytes);
+        let mark = Encoding::for_bom(bytes).map(|_| encoding);
+        Text { raw: raw.into_owned(), mark, is_lossy }
+    }
+
+    /// Reads a script or a document, where every character counts.
+    pub fn decode_whole(bytes: &[u8]) -> Result<Text, TextError> {
+        let text = Text::decode(bytes);
+        check(&text.raw, bytes.len(), text.is_lossy).map(|()| text)
     }
 
     /// The text with the line ends of the file, without a byte order mark.
@@ -78,12 +64,15 @@ impl Text {
 
     /// `raw` in this file's encoding, with its byte order mark.
     pub fn encode(&self, raw: &str) -> Vec<u8> {
-        let bom = self.has_bom.then_some(BYTE_ORDER_MARK);
+        let bom = self.mark.map(|_| BYTE_ORDER_MARK);
         let text: String = bom.into_iter().chain(raw.chars()).collect();
-        match self.encoding {
-            Encoding::Utf8 => text.into_bytes(),
-            Encoding::Utf16Le => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
-            Encoding::Utf16Be => text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        // `encoding_rs` writes no UTF-16.
+        if self.mark == Some(UTF_16LE) {
+            text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+        } else if self.mark == Some(UTF_16BE) {
+            text.encode_utf16().flat_map(u16::to_be_bytes).collect()
+        } else {
+            text.into_bytes()
         }
     }
 
@@ -105,39 +94,27 @@ impl Text {
     }
 }
 
-/// Without a byte order mark, UTF-16 is known by its zero bytes: every ASCII character has one.
-fn encoding_of(bytes: &[u8]) -> Encoding {
-    let count = |is_ascii: fn(&[u8]) -> bool| bytes.chunks(2).filter(|it| is_ascii(it)).count();
-    let little = count(|pair| matches!(pair, [1..=127, 0]));
-    let big = count(|pair| matches!(pair, [0, 1..=127]));
-    // A single stray zero doesn't make a file UTF-16.
-    let enough = (bytes.len() / 50).max(2);
-    match bytes {
-        [0xff, 0xfe, ..] => Encoding::Utf16Le,
-        [0xfe, 0xff, ..] => Encoding::Utf16Be,
-        _ if little >= enough && little > big => Encoding::Utf16Le,
-        _ if big >= enough => Encoding::Utf16Be,
-        _ => Encoding::Utf8,
+/// Refuses the text of a file of `size` bytes, unless all of them were decoded.
+pub fn check(text: &str, size: usize, is_lossy: bool) -> Result<(), TextError> {
+    if size > FILE_MAX {
+        return Err(TextError::TooLarge);
     }
-}
-
-/// `Err` has the part that could be read.
-fn utf8(bytes: &[u8]) -> Result<String, String> {
-    let valid = bytes.utf8_chunks().next().map_or("", |chunk| chunk.valid());
-    if valid.len() == bytes.len() { Ok(valid.to_owned()) } else { Err(valid.to_owned()) }
-}
-
-/// `Err` has the part that could be read. A zero character means UTF-32, or no text at all.
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, String> {
-    let (pairs, rest) = bytes.as_chunks::<2>();
-    let mut text = String::with_capacity(pairs.len());
-    for character in char::decode_utf16(pairs.iter().copied().map(unit)) {
-        match character {
-            Ok('\0') | Err(_) => return Err(text),
-            Ok(character) => text.push(character),
+    if has_zero_bytes(text) {
+        return Err(TextError::ZeroBytes);
+    }
+    match text.split_once(char::REPLACEMENT_CHARACTER).filter(|_| is_lossy) {
+        Some((valid, _)) => {
+            let ends = lines(valid).filter(|line| !line.end.is_empty());
+            Err(TextError::Encoding { line: ends.count() + 1 })
         }
+        None => Ok(()),
     }
-    if rest.is_empty() { Ok(text) } else { Err(text) }
+}
+
+/// Whether a file is no text, is UTF-32, or is UTF-16 without its byte order mark. Only its start
+/// counts, since a power loss can leave zeros in a log.
+pub fn has_zero_bytes(text: &str) -> bool {
+    text.chars().take(100).any(|character| character == '\0')
 }
 
 impl TextError {
@@ -147,6 +124,7 @@ impl TextError {
         match self {
             TextError::TooLarge => t.too_large(&(FILE_MAX >> 20).to_string()),
             TextError::Encoding { line } => t.encoding(&line.to_string()),
+            TextError::ZeroBytes => t.zero_bytes.into(),
         }
     }
 
@@ -155,7 +133,7 @@ impl TextError {
         let t = texts(lang).unreadable;
         match self {
             TextError::TooLarge => t.too_large_help,
-            TextError::Encoding { .. } => t.encoding_help,
+            TextError::Encoding { .. } | TextError::ZeroBytes => t.encoding_help,
         }
     }
 }
@@ -208,13 +186,12 @@ mod tests {
 
     #[test]
     fn every_form_is_read_and_written_back() {
-        let script = "# 订单 🙂\nbrokers 1..3\n\nrun 5s\n";
-        for encoding in [Encoding::Utf8, Encoding::Utf16Le, Encoding::Utf16Be] {
-            for (has_bom, end) in [true, false].into_iter().flat_map(|b| LINE_ENDS.map(|e| (b, e)))
-            {
-                let saved = Text { raw: script.replace('\n', end), encoding, has_bom };
+        let script = "# 订单 🙂 \u{fffd}\nbrokers 1..3\n\nrun 5s\n";
+        for mark in [None, Some(UTF_8), Some(UTF_16LE), Some(UTF_16BE)] {
+            for end in LINE_ENDS {
+                let saved = Text { raw: script.replace('\n', end), mark, is_lossy: false };
                 let bytes = saved.encode(saved.raw());
-                let read = Text::decode(&bytes).expect("it is text");
+                let read = Text::decode_whole(&bytes).expect("it is text");
                 assert_eq!(read, saved);
                 assert_eq!(read.normalized(), script);
                 assert_eq!(read.encode(&read.with_line_ends(script)), bytes);
@@ -223,16 +200,17 @@ mod tests {
     }
 
     #[test]
-    fn other_encodings_are_refused_with_their_line() {
+    fn other_encodings_are_refused_with_their_cause() {
         let gbk = b"brokers 1\r\n# \xb6\xa9\xb5\xa5\r\n";
-        assert_eq!(Text::decode(gbk), Err(TextError::Encoding { line: 2 }));
+        assert_eq!(Text::decode_whole(gbk), Err(TextError::Encoding { line: 2 }));
         let utf32: Vec<u8> = "\u{feff}run".chars().flat_map(|c| (c as u32).to_le_bytes()).collect();
-        assert_eq!(Text::decode(&utf32), Err(TextError::Encoding { line: 1 }));
+        assert_eq!(Text::decode_whole(&utf32), Err(TextError::ZeroBytes));
+        assert_eq!(Text::decode_whole(b"r\0u\0n\0"), Err(TextError::ZeroBytes));
     }
 
     #[test]
     fn unchanged_lines_keep_their_ends() {
-        let mixed = Text::decode(b"a\r\nb\nc\r\nd\n").expect("it is text");
+        let mixed = Text::decode(b"a\r\nb\nc\r\nd\n");
         assert_eq!(mixed.with_line_ends("a\nB\nc\nd\n"), "a\r\nB\nc\r\nd\n");
         assert_eq!(mixed.with_line_ends("a\nb\nnew\nc\nd\n"), "a\r\nb\nnew\r\nc\r\nd\n");
         assert_eq!(mixed.with_line_ends("c\nd"), "c\r\nd");

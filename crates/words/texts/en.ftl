@@ -5574,6 +5574,7 @@ import-nothing-in-folder = no Kafka setup was found in the folder { $folder }
 import-name-a-file = name a file itself to read it, or to see why it can't be read
 # $folder, $files
 import-from-folder = Read from { $folder }: { $files }
+import-undecoded = { $reason }: save it as UTF-8
 import-too-large = the file is larger than { $size } MB, so it was not read
 import-expands = this YAML is nested too deeply, or its aliases expand without bound, so it was not read
 import-bad-hcl = line { $line } isn't valid HCL, so the file was not read. Correct it; `terraform validate` shows the error
@@ -5964,6 +5965,7 @@ link-secret-masked = { $place }: a password or a key is replaced by `***` in the
 unreadable-too-large = it is larger than the limit of { $mebibytes } MiB
 unreadable-too-large-help = check that it is the right file
 unreadable-encoding = line { $line } is not UTF-8 or UTF-16 text
+unreadable-zero-bytes = it has zero bytes, so it is UTF-16 without a byte order mark, or no text
 unreadable-encoding-help = save it as plain text in UTF-8, not in GBK, Big5 or “ANSI”
 unreadable-picture = it is a picture without a script
 unreadable-picture-help = ask for the link, or for the PNG or SVG file that Highwater saved; a GIF, a screenshot and a pasted picture have no script

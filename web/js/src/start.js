@@ -1,6 +1,6 @@
 // The script in index.html. It starts the page, whose program calls what is listed here.
 import "./start/composing.js";
-import { catchFiles } from "./start/brought.js";
+import { catchFiles, textOf } from "./start/brought.js";
 import { copyText, reserve } from "./start/clipboard.js";
 import { connect } from "./start/engine.js";
 import { text, versioned } from "./start/files.js";
@@ -15,7 +15,7 @@ import { masked, maskWith } from "./start/secrets.js";
 import { webPage } from "./start/single.js";
 import { classList, keepAtTheEnd, parsed } from "./start/visit.js";
 
-window.highwaterStart = { catchFiles, connect, editor, isBehindPicture, keepAtTheEnd, masked, maskWith, text };
+window.highwaterStart = { catchFiles, connect, editor, isBehindPicture, keepAtTheEnd, masked, maskWith, text, textOf };
 window.highwaterStart.connectReaders = (...rest) => connectReaders({ text, versioned }, ...rest);
 const markdown = onDemand("markdown", versioned);
 window.highwaterStart.markdownParser = () => markdown().then(({ parse }) => parse, () => {});

@@ -211,8 +211,11 @@ pub enum Own {
     Restore,
     /// Open this text of a file: a script or a lesson.
     Import(String),
-    /// The same from the bytes of the file.
-    ImportFile(Vec<u8>),
+    /// Open a file, of which the browser has made this text.
+    ImportFile {
+        bytes: Vec<u8>,
+        text: String,
+    },
     /// Another page or program has made these changes.
     Changed(Vec<Change>),
     /// Whether the last state of this script was stored; `None` for the answers to lessons.

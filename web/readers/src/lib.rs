@@ -13,6 +13,7 @@ pub use charts::Charted;
 use highwater_import::Input;
 use highwater_incident::{Incident, looks_like_log};
 use highwater_scenario::link::{self, View};
+use highwater_scenario::text::Text;
 use highwater_web_messages::brought::{Answer, Heard, Subject};
 use highwater_words::Lang;
 
@@ -89,7 +90,7 @@ pub fn is_log(name: &str, start: &[u8]) -> bool {
     let is_packed =
         [".xz", ".zst", ".bz2", ".lz4", ".7z", ".rar"].iter().any(|end| name.ends_with(end));
     (is_packed || looks_like_log(start))
-        && !is_own(&Input { name, text: &highwater_import::decode(start) })
+        && !is_own(&Input { name, text: &Text::decode(start).normalized() })
 }
 
 /// Whether a file is a script or a lesson.

@@ -3,13 +3,14 @@
 
 use crate::brought::Heard;
 use crate::i18n::Lang;
+use crate::msg::{FILE_MAX, Own};
 use crate::wire::decode;
 use highwater_web_messages::secrets::{is_for_editor, is_question};
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::OnceCell;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::File;
+use web_sys::{Blob, File};
 
 #[wasm_bindgen]
 extern "C" {
@@ -23,6 +24,9 @@ extern "C" {
 
     #[wasm_bindgen(method, js_name = takeIfForeign)]
     fn take_if_foreign(this: &Catcher, file: &File) -> Promise;
+
+    #[wasm_bindgen(js_namespace = highwaterStart, js_name = textOf)]
+    fn text_of(file: &Blob) -> Promise;
 
     #[wasm_bindgen(js_namespace = highwaterStart, js_name = connectReaders)]
     fn connect_readers(lang: &str, hear: &JsValue) -> Function;
@@ -63,15 +67,13 @@ pub async fn take_if_foreign(file: &File) -> bool {
     JsFuture::from(taken).await.is_ok_and(|taken| taken.is_truthy())
 }
 
-/// In bytes, as for the tool.
-const SCRIPT_MAX: f64 = 16_777_216.0;
-
-/// The text of a file, if there is only one and it is short enough for a script.
-pub(crate) async fn text_of_one(files: &[File]) -> Option<String> {
-    match files {
-        [file] if file.size() <= SCRIPT_MAX => JsFuture::from(file.text()).await.ok()?.as_string(),
-        _ => None,
-    }
+/// Reads a file, as far as the page reads one.
+pub async fn import(file: &File) -> Option<Own> {
+    // One byte more than the limit shows that a file is too large.
+    let part = file.slice_with_f64_and_f64(0.0, (FILE_MAX + 1) as f64).ok()?;
+    let bytes = Uint8Array::new(&JsFuture::from(part.array_buffer()).await.ok()?).to_vec();
+    let text = JsFuture::from(text_of(&part)).await.ok()?.as_string()?;
+    Some(Own::ImportFile { bytes, text })
 }
 
 pub fn file(name: &str, text: &str) -> File {

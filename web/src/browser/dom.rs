@@ -1,10 +1,10 @@
 //! Small things with elements.
 
+use crate::msg::Own;
 use crate::text::Num;
 use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::{
     Element, Event, FocusOptions, HtmlElement, HtmlInputElement, HtmlSelectElement, MouseEvent,
     Node, ScrollIntoViewOptions, ScrollLogicalPosition,
@@ -28,8 +28,8 @@ pub fn value(event: &Event) -> String {
         .unwrap_or_default()
 }
 
-/// Lets the reader choose a file of this device, and hands over the bytes of a script or a lesson.
-pub fn open_file(then: impl FnOnce(Vec<u8>) + 'static) {
+/// Lets the reader choose a file of this device, and hands over a script, a lesson or a picture.
+pub fn open_file(then: impl FnOnce(Own) + 'static) {
     // It belongs to no part of the page: a menu closes when the browser's window opens.
     let field = super::document().create_element("input").ok();
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
@@ -43,8 +43,8 @@ pub fn open_file(then: impl FnOnce(Vec<u8>) + 'static) {
             if super::brought::take_if_foreign(&file).await {
                 return;
             }
-            if let Some(bytes) = bytes_of(&file).await {
-                then(bytes);
+            if let Some(import) = super::brought::import(&file).await {
+                then(import);
             }
         });
     });
@@ -63,14 +63,6 @@ pub fn choose(selector: &str, value: &str) {
 pub fn takes_keys(event: &Event) -> bool {
     let own = "input:not([type=range]), textarea, select, [contenteditable=true], [role=menu]";
     is_within(event, own)
-}
-
-/// The bytes of a file, as far as the page reads one.
-pub async fn bytes_of(file: &web_sys::File) -> Option<Vec<u8>> {
-    // One byte more than the limit shows that a file is too large.
-    let most = crate::msg::FILE_MAX + 1;
-    let part = file.slice_with_f64_and_f64(0.0, most as f64).ok()?;
-    Some(js_sys::Uint8Array::new(&JsFuture::from(part.array_buffer()).await.ok()?).to_vec())
 }
 
 /// Whether a key that presses buttons would press the element.

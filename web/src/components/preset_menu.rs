@@ -87,7 +87,7 @@ fn List(props: &ListProps) -> Html {
         let on = ui.on.clone();
         Callback::from(move |_: MouseEvent| {
             let on = on.clone();
-            dom::open_file(move |bytes| on.emit(Msg::Own(Own::ImportFile(bytes))));
+            dom::open_file(move |import| on.emit(Msg::Own(import)));
         })
     };
     html! {

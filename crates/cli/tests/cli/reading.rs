@@ -4,15 +4,39 @@ use crate::folder::{FAILING, Folder, SCRIPT, fenced};
 
 const GBK: &[u8] = b"# \xb6\xa9\xb5\xa5\n";
 
-/// A text in every encoding, with and without a byte order mark, and with every line end.
+fn utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(bytes).collect()
+}
+
+/// A text in UTF-8, and in each encoding with a byte order mark, with every line end.
 fn forms(text: &str) -> Vec<Vec<u8>> {
-    let ends = ["\n", "\r\n", "\r"].map(|end| text.replace('\n', end));
-    let texts = ends.iter().flat_map(|text| [text.clone(), format!("\u{feff}{text}")]);
     let encoded = |text: String| {
-        let utf16 = |bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
-        [utf16(u16::to_le_bytes), utf16(u16::to_be_bytes), text.clone().into_bytes()]
+        let marked = format!("\u{feff}{text}");
+        let little = utf16(&marked, u16::to_le_bytes);
+        let big = utf16(&marked, u16::to_be_bytes);
+        [text.into_bytes(), marked.into_bytes(), little, big]
     };
-    texts.flat_map(encoded).collect()
+    ["\n", "\r\n", "\r"].map(|end| text.replace('\n', end)).into_iter().flat_map(encoded).collect()
+}
+
+#[test]
+fn utf16_without_its_mark_is_named_by_every_reader() {
+    let folder = Folder::with("producer.properties", "acks=all\nbootstrap.servers=a:9092\n");
+    for order in [u16::to_le_bytes, u16::to_be_bytes] {
+        folder.put("a.hw", utf16(SCRIPT, order));
+        folder.put("server.properties", utf16("min.insync.replicas=1\n", order));
+        for call in [
+            ["run", "a.hw"],
+            ["import", "server.properties"],
+            ["drill", "server.properties"],
+            ["drill", "."],
+            ["lookup", "server.properties"],
+        ] {
+            let output = folder.call(&call, 2);
+            let said = output.stdout + &output.stderr;
+            assert!(said.contains("UTF-16 without a byte order mark"), "{call:?}: {said}");
+        }
+    }
 }
 
 #[test]

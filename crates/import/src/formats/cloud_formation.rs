@@ -7,6 +7,7 @@ use crate::setup::Notation;
 use crate::syntax::yaml::Yaml;
 use crate::syntax::{Entry, properties};
 use base64::Engine;
+use highwater_scenario::text::Text;
 use std::collections::BTreeMap;
 
 const RUNNING_REVISION: &str = "CurrentBrokerSoftwareInfo.ConfigurationRevision";
@@ -65,7 +66,7 @@ pub fn read(stack: &Stack, reader: &mut Reader) {
         let text = resource.entry_at("ServerProperties")?;
         // The API returns it in Base64, on one line.
         let decoded = base64::engine::general_purpose::STANDARD.decode(&text.value).ok();
-        let decoded = decoded.map(|bytes| crate::decode(&bytes));
+        let decoded = decoded.map(|bytes| Text::decode(&bytes).normalized());
         let (mut entries, _) =
             properties::parse(decoded.as_ref().unwrap_or(&text.value), text.place);
         entries.iter_mut().filter(|_| decoded.is_some()).for_each(|entry| entry.place = text.place);

@@ -8,6 +8,7 @@ use crate::reader::Choice;
 use crate::setup::{Format, Place};
 use crate::syntax::shell;
 use crate::{Input, Note, Problem, paths};
+use highwater_scenario::text::has_zero_bytes;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The words before the path of a file with variables.
@@ -51,6 +52,7 @@ pub fn find(
             _ if let Some(problem) = unpaired.get(&file) => return refused(problem.clone()),
             _ if overlaid.contains(&file) => return refused(rendered(render::overlay(name))),
             false if is_aside => return None,
+            _ if has_zero_bytes(text) => return refused(Problem::ZeroBytes),
             _ if later::changes(files, file, &targets) => return refused(Problem::Layer),
             _ if has_zookeeper && ensemble().is_some_and(|it| it.has_no_spare()) => {
                 return refused(Problem::OneZooKeeper);

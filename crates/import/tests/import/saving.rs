@@ -2,14 +2,19 @@
 
 use crate::cases::{Case, all};
 use crate::{Files, one_file, setup_of};
-use highwater_import::{Failure, decode, script};
+use highwater_import::{Failure, script};
 use highwater_scenario::Lang;
+use highwater_scenario::text::Text;
 
 /// The script without its comments, whose line numbers may change.
 fn statements(files: &Files) -> Vec<String> {
     let text = script(&setup_of(files), Failure::Example, Lang::En).text;
     let code = text.lines().filter_map(|line| line.split('#').next());
     code.map(|line| line.trim().to_owned()).filter(|line| !line.is_empty()).collect()
+}
+
+fn decode(bytes: &[u8]) -> String {
+    Text::decode(bytes).normalized()
 }
 
 fn with_tabs(line: &str) -> String {
@@ -27,7 +32,8 @@ fn saving_and_pasting_change_nothing() {
         }),
         ("CRLF, not decoded", |text| format!("\u{feff}{}", text.replace('\n', "\r\n"))),
         ("UTF-16", |text| {
-            decode(&text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>())
+            let marked = format!("\u{feff}{text}");
+            decode(&marked.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>())
         }),
         ("a comment in GBK", |text| decode(&[b"# \xb8\xb1\xb1\xbe\n", text.as_bytes()].concat())),
         ("spaces for tabs", |text| text.replace('\t', "    ")),

@@ -42,7 +42,8 @@ impl Text {
         entries.close();
         let file = entries.file();
         if file.entries == 0 {
-            file.text = self.kept.map(|it| highwater_import::decode(&it));
+            file.text =
+                self.kept.map(|it| highwater_scenario::text::Text::decode(&it).normalized());
             file.is_other = file.text.as_ref().is_none_or(|text| !text.trim().is_empty());
             if is_whole && file.is_other && file.is_own_log() {
                 file.flaw.get_or_insert(Flaw::Unreadable);

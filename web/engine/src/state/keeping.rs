@@ -13,7 +13,7 @@ use crate::storage;
 use highwater_scenario::format;
 use highwater_scenario::link::picture;
 use highwater_scenario::secrets::mask;
-use highwater_scenario::text::Text;
+use highwater_scenario::text;
 use highwater_scenario::title::earlier_example;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -98,7 +98,7 @@ impl State {
                 self.add_own(text);
                 self.begin_history();
             }
-            Own::ImportFile(bytes) => self.import_file(&bytes),
+            Own::ImportFile { bytes, text } => self.import_file(&bytes, &text),
             Own::Changed(changes) => changes.into_iter().for_each(|change| self.learn(change)),
             Own::Stored(id, is_stored) => return self.hear_if_stored(id, is_stored),
             Own::Settle(as_file) => return self.settle_unstored(as_file),
@@ -107,13 +107,15 @@ impl State {
     }
 
     /// Opens a script, a lesson, or a picture that carries a script.
-    fn import_file(&mut self, bytes: &[u8]) {
-        let (reason, help) = match (picture::fragment_in(bytes), Text::decode(bytes)) {
+    fn import_file(&mut self, bytes: &[u8], decoded: &str) {
+        // The browser doesn't say whether it has replaced any bytes.
+        let checked = text::check(decoded, bytes.len(), !bytes.ends_with(decoded.as_bytes()));
+        let (reason, help) = match (picture::fragment_in(bytes), checked) {
             (Some(Ok(fragment)), _) => {
                 self.load_fragment(&fragment);
                 return self.move_on_tour(TourMove::Leave);
             }
-            (None, Ok(text)) => return self.own(Own::Import(text.normalized())),
+            (None, Ok(())) => return self.own(Own::Import(text::normalize(decoded))),
             (Some(Err(error)), _) => (error.message(self.lang), error.help(self.lang)),
             (None, Err(error)) => (error.message(self.lang), error.help(self.lang)),
         };

@@ -6,6 +6,20 @@ import { choose, filesIn } from "./folders.js";
 const LENGTH_MAX = 100_000;
 
 /**
+ * A file's text, as `Text::decode` reads it. `Blob.text()` would ignore a byte order mark of UTF-16.
+ * @param {Blob} file
+ * @returns {Promise<string>}
+ */
+export function textOf(file) {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsText(file, "utf-8");
+  });
+}
+
+/**
  * Whether the cursor is in a comment, or where a statement goes on, as in `expect errors of web include `.
  * @param {Element} editor
  */
@@ -28,11 +42,8 @@ function isWithinLine(editor) {
  * @param {(text: string) => boolean} isQuestion Whether a text is one line that reads as an error or a question.
  */
 export function catchFiles(take, isForEditor, isQuestion) {
-  /**
-   * UTF-16 that was read as UTF-8 has zeros, and starts with replacement characters.
-   * @param {string} text
-   */
-  const isForeign = (text) => !isForEditor(text.slice(0, LENGTH_MAX).replaceAll("\0", "").replaceAll("\ufffd", ""));
+  /** @param {string} text */
+  const isForeign = (text) => !isForEditor(text.slice(0, LENGTH_MAX));
   /**
    * Whether a text that is pasted or dropped there is for the readers.
    * @param {string} text
@@ -77,7 +88,7 @@ export function catchFiles(take, isForEditor, isQuestion) {
      */
     async takeIfForeign(file) {
       if (file.type.startsWith("image/")) return false;
-      const isTaken = /\.(?:log|gz)$/.test(file.name) || (!file.name.endsWith(".hw") && isForeign(await file.slice(0, LENGTH_MAX).text()));
+      const isTaken = /\.(?:log|gz)$/.test(file.name) || (!file.name.endsWith(".hw") && isForeign(await textOf(file.slice(0, LENGTH_MAX))));
       if (isTaken) take([file]);
       return isTaken;
     },

@@ -3,6 +3,7 @@
 
 use highwater_import::Input;
 use highwater_incident::Reader;
+use highwater_scenario::text::Text;
 use highwater_web_messages::brought::Heard;
 use highwater_web_messages::wire::{decode, encode};
 use highwater_words::Lang;
@@ -100,7 +101,7 @@ impl Reading {
         checks: bool,
     ) -> Vec<u8> {
         let decoded: Vec<String> =
-            contents.iter().map(|it| highwater_import::decode(&it.to_vec())).collect();
+            contents.iter().map(|it| Text::decode(&it.to_vec()).normalized()).collect();
         let inputs: Vec<Input> =
             names.iter().zip(&decoded).map(|(name, text)| Input { name, text }).collect();
         encode(&self.0.of_files(&inputs, checks))

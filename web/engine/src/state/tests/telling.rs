@@ -110,11 +110,12 @@ fn a_picture_waits_for_the_note_that_was_just_written_and_opens_as_its_script() 
     let svg = state.picture(Share::Svg, None).unwrap();
     assert!(svg.contains(">Look<") && svg.contains(">Only broker 1 had them"));
 
+    let file = |text: &str| Msg::Own(Own::ImportFile { bytes: text.into(), text: text.into() });
     let mut other = open(Opening::default());
-    send(&mut other, [Msg::Own(Own::ImportFile(svg.into_bytes()))]);
+    send(&mut other, [file(&svg)]);
     assert_eq!((other.time, other.is_receiving()), (state.time, false));
     assert_eq!(*other.text, highwater_scenario::format(&state.text));
-    send(&mut other, [Msg::Own(Own::ImportFile(b"GIF89a".to_vec()))]);
+    send(&mut other, [file("GIF89a")]);
     assert!(other.note.unwrap().text.contains("a picture without a script"));
     assert!(other.text.contains("Look"));
 }
