@@ -8,7 +8,8 @@ fn root() -> PathBuf {
 }
 
 fn text() -> String {
-    std::fs::read_to_string(root().join("docs/reference/evidence.md")).expect("the evidence")
+    let read = |path| std::fs::read_to_string(root().join(path)).expect(path);
+    ["docs/reference/evidence.md", "docs/protocol/features.md"].map(read).concat()
 }
 
 fn quoted(text: &str) -> Vec<&str> {

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Where the entries are.
 const FOLDER: &str = "docs/protocol/";
 /// Gives every rule its place in the model.
-const EVIDENCE: &str = "docs/reference/evidence.md";
+const EVIDENCE: &str = "docs/protocol/features.md";
 /// Begins the line of an entry that says why no test shows it.
 const REASON: &str = "Not modelled: ";
 
