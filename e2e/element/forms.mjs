@@ -73,15 +73,6 @@ test("after a download that failed, the picture stays and the button tries again
   await visitor.close();
 });
 
-test("a site that has only the files of an earlier release still works", async ({ context, site }) => {
-  const visitor = await context.browser().newContext();
-  const page = await visitor.newPage();
-  await page.route("**/highwater_figure*", (route) => route.fulfill({ status: 404 }));
-  await page.goto(publish(site, FENCE));
-  await told(page.locator("high-water"));
-  await visitor.close();
-});
-
 test("the script is found without its line numbers, and where Markdown has moved it", async ({ page, site }) => {
   const numbered = SCRIPT.replaceAll(/^(?=.)/gm, '<span class="linenos">1</span>');
   const forms = [

@@ -108,9 +108,3 @@ pub use topics::first_partition;
 pub use words::band_name;
 
 pub use highwater_words::Lang;
-
-/// The released name of [`Chart`].
-pub type Picture = Chart;
-
-/// The released name of [`ClusterPicture`].
-pub type Flow = ClusterPicture;

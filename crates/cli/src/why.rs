@@ -8,7 +8,7 @@ use highwater_explain::message::Sentences;
 use highwater_explain::message::figures::short_instant;
 use highwater_explain::message::why::value;
 use highwater_explain::why::{Group, Reference, Subject, Why, concerns};
-use highwater_report::FullWhyReport;
+use highwater_report::WhyReport;
 use highwater_scenario::{Lang, Plan};
 use highwater_sim::Recording;
 use std::io::{self, Write};
@@ -53,7 +53,7 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
         None => why.subjects().iter().filter(|subject| concerns(subject, partition)).collect(),
     };
     if options.json {
-        json::write(&FullWhyReport::new(why, &subjects, lang), out)?;
+        json::write(&WhyReport::new(why, &subjects, lang), out)?;
         return Ok(true);
     }
     let (sentences, paint) = (Sentences::new(&run, lang), Paint::of_stdout());
@@ -63,7 +63,7 @@ pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer
         if i > 0 {
             writeln!(out)?;
         }
-        write(why, &why.tell_group(subject), &sentences, paint, out)?;
+        write(why, &why.group(subject), &sentences, paint, out)?;
     }
     if subjects.is_empty() {
         writeln!(out, "{}", sentences.nothing())?;

@@ -8,7 +8,6 @@
 mod actual;
 mod case;
 mod compare;
-mod deprecated;
 mod groups;
 mod outcome;
 mod reach;
@@ -27,7 +26,6 @@ mod zookeeper;
 pub use actual::{Actual, play, play_schedule};
 pub use case::{Case, CaseError};
 pub use compare::{CaseVerdict, Difference, compare};
-pub use deprecated::*;
 pub use outcome::Outcome;
 pub use report::side_by_side;
 

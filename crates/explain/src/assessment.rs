@@ -10,7 +10,7 @@ pub(crate) use borrowed::borrowed;
 pub(crate) use conclusion::{Conclusion, StatedHarm};
 pub(crate) use last_state::LastState;
 
-use crate::headline::{Headline, Tone, Totals};
+use crate::headline::Tone;
 use crate::message::headline;
 use crate::notice::{Notice, late};
 use crate::unfinished::Unfinished;
@@ -43,8 +43,6 @@ pub struct Assessment {
     pub(crate) harms: Harms,
     /// The worst first, and never empty.
     pub(crate) conclusions: Vec<Conclusion>,
-    /// The same as the released type, for the methods that lend it out.
-    pub(crate) headlines: Vec<Headline>,
     pub(crate) last_state: LastState,
     pub unfinished: Option<Unfinished>,
     /// Where the run stopped before its end, and that end. Line one says so, and no tone is good.
@@ -60,11 +58,7 @@ pub struct Assessment {
 }
 
 impl Assessment {
-    pub fn new(run: &Run, _totals: &Totals, ledger: &Ledger) -> Assessment {
-        Assessment::of(run, ledger)
-    }
-
-    pub(crate) fn of(run: &Run, ledger: &Ledger) -> Assessment {
+    pub fn of(run: &Run, ledger: &Ledger) -> Assessment {
         let schedule = run.schedule();
         let harms = Harms::new(run, ledger);
         let has_records = ledger.producers.iter().any(|producer| !producer.runs.is_empty());
@@ -85,7 +79,6 @@ impl Assessment {
             headline::other_follower_reads(schedule).is_some() || !borrowed(schedule).is_empty();
         let last_state = LastState::of(run, ledger);
         Assessment {
-            headlines: conclusions.iter().map(Headline::of).collect(),
             conclusions,
             last_state: if first_kind.is_some() {
                 last_state.without_the_obvious()

@@ -73,7 +73,7 @@ impl Contrast {
         let (parting, difference) = first.min().unzip();
         Contrast {
             changes: lines::changes(&mask(before.text), &mask(after.text)),
-            summaries: [before, after].map(|it| Summary::new(it.run, it.outcome, it.ledger)),
+            summaries: [before, after].map(|it| Summary::new(it.run, it.ledger)),
             parting,
             difference,
             lacks_clients: !clients(before).all(|own| clients(after).any(|it| it == own)),

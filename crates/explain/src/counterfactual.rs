@@ -11,6 +11,7 @@ mod conduct;
 mod effect;
 mod figures;
 mod groups;
+mod harm_kind;
 mod measures;
 mod merit;
 pub(crate) mod pace;
@@ -26,10 +27,10 @@ mod summary;
 mod upgrade;
 mod writer;
 
-pub use crate::released::HarmKind;
 pub use advisor::{Advisor, Work};
 pub use change::{Burden, Change, Owner};
 pub use figures::{Figures, GroupFigures, PartitionFigures, ProducerFigures};
+pub use harm_kind::HarmKind;
 pub use price::{GroupPrice, Price};
 pub use writer::AdviceWriter;
 pub use {

@@ -1,12 +1,9 @@
-//! What a verdict can say about a run, one statement at a time, as earlier releases had it.
-//! `released` builds these from the assessment.
+//! The figures and the tone of a verdict's first line.
 
 use crate::message::figures::{count, rough_duration};
-use highwater_protocol::group::GroupId;
-use highwater_protocol::{Acks, ErrorCode, Micros, Offset, Time};
+use highwater_protocol::{Micros, Time};
 use highwater_scenario::Lang;
 use highwater_sim::history::Interval;
-use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Ledger, ProducerLedger};
 use highwater_sim::{Outcome, Run, Schedule};
 use std::cmp::Reverse;
@@ -38,140 +35,6 @@ impl Totals {
         }
         sum
     }
-}
-
-/// A statement about a run. Expectations of a script play no part: they are about its author.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Headline {
-    /// Acknowledged records were lost.
-    Lost(u64),
-    /// Acknowledged records are kept or lost depending on what happens next.
-    AtRisk(u64),
-    /// No write succeeded at all.
-    NoWrites,
-    /// No write succeeded from an instant to the end of the run, though records were sent.
-    WritesStopped {
-        /// When the last write succeeded, or the next record began to wait.
-        since: Time,
-        /// The producers concerned; empty if no producer fared better.
-        of: Vec<String>,
-    },
-    /// Replicas hold different committed records, and nothing will repair that.
-    Diverged {
-        partition: String,
-        others: usize,
-    },
-    /// Records are in the log more than once.
-    Duplicated(u64),
-    /// A consumer went past committed records without reading them.
-    Missed {
-        consumer: String,
-        records: u64,
-    },
-    /// Records were refused or timed out.
-    Failed(u64),
-    WriteOutage(Outage),
-    ReadOutage(Outage),
-    /// Records are in the log after a later one.
-    Reordered(u64),
-    /// Writes never stopped, but some waited this long.
-    Waited(Micros),
-    /// A partition had no working leader, for longer than any producer noticed.
-    NoLeader {
-        partition: String,
-        time: Micros,
-        others: usize,
-    },
-    /// Consumers read records that the partition no longer has.
-    ReadAndGone(u64),
-    /// No record was lost, but brokers failed, and with this `acks` records can be lost then.
-    NotGuaranteed(Acks),
-    /// Every record fared well.
-    Good,
-    /// No record was sent.
-    Empty,
-    Group(GroupStatement),
-    /// Something went wrong with transactions, with an output, or with the order of processing.
-    Delivery(Delivery),
-    /// A group has each of its inputs in its output once, although it processed some again.
-    ExactlyOnce {
-        group: String,
-        inputs: u64,
-        repeated: u64,
-    },
-}
-
-/// A harm to the producer or group that had most of it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Delivery {
-    pub kind: Kind,
-    pub name: String,
-    /// Of all producers or groups.
-    pub records: u64,
-    /// The error with which a producer stopped.
-    pub error: Option<ErrorCode>,
-}
-
-/// A statement about the consumer group that fared worst in one respect.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct GroupStatement {
-    pub group: GroupId,
-    pub name: String,
-    /// How many more groups had trouble of this kind.
-    pub others: usize,
-    pub trouble: Trouble,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Trouble {
-    /// It went past committed records without processing them.
-    Skipped(u64),
-    /// No member got as far as reading. That is `for_good` without `__consumer_offsets`.
-    NeverRead { for_good: bool },
-    /// A member's application got an error, and stopped reading a partition.
-    MemberFailed { member: String, error: ErrorCode },
-    /// How often it processed a record again.
-    Repeated(u64),
-    /// It processed nothing although records were waiting. The `client` is its id.
-    Idle(Outage),
-    /// A new coordinator had a lower committed offset, or none.
-    WentBack { partition: String, from: Offset, to: Option<Offset> },
-    /// A committed offset stood still because commits failed. The run ended at `end`.
-    Stuck { longest: Interval, end: Time },
-    /// It doesn't keep up: so many committed records wait at the end.
-    Behind(u64),
-    /// At the end, a committed offset is above the leader's log end.
-    BeyondEnd { partition: String, committed: Offset, end: Offset },
-    /// It processed records that no longer exist.
-    Gone(u64),
-    /// It starts over at its committed offset again and again.
-    Loop { partition: String, offset: Offset, times: u64 },
-}
-
-/// The outages of the producer or consumer that had the longest.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Outage {
-    /// Its index in the schedule.
-    pub client: usize,
-    /// Its name; `None` for the only producer.
-    pub name: Option<String>,
-    /// How many more producers, or consumers, had an outage.
-    pub others: usize,
-    /// `None` if nothing got through in any partition.
-    pub partitions: Option<Affected>,
-    /// With several partitions, those of the worst. Ascending, and never empty.
-    pub intervals: Vec<Interval>,
-    /// The end of the run.
-    pub end: Time,
-    /// Whether it is a consumer with `read_committed`, for which "committed" means something else.
-    pub reads_committed: bool,
-}
-
-/// The partitions in which a client had an outage.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Affected {
-    pub worst: String,
-    pub count: usize,
 }
 
 /// How good a headline is; shown by sign and word, never by colour alone.

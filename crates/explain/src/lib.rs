@@ -7,23 +7,18 @@
 //!   reasons and the remedies, once for a run. `message` and `counterfactual` select from it.
 //! - `families` has the words and the remedies of each harm and rule.
 //! - `why` explains single events, and gathers the evidence for the diagnosis.
-//! - `released` builds `Headline` and `HarmKind` from the diagnosis. Only `why/released.rs` turns
-//!   phases into the reasons of earlier releases.
 
 pub mod assessment;
 pub mod causes;
 pub mod contrast;
 pub mod counterfactual;
-mod deprecated;
 pub mod diagnosis;
 mod families;
 pub mod groups;
 pub mod headline;
 pub mod message;
 mod notice;
-mod released;
 pub mod rolling;
-pub mod standing;
 pub mod sweep;
 pub mod synopsis;
 pub mod tour;
@@ -33,7 +28,6 @@ mod weaker;
 pub mod why;
 
 pub use assessment::{Assessment, Part};
-pub use headline::Headline;
 pub use rolling::Rolling;
 pub use synopsis::Synopsis;
 pub use unfinished::Unfinished;

@@ -1,7 +1,6 @@
 //! What the model tells people, in every language, from one place.
 
 pub mod actions;
-mod cause;
 mod changes;
 pub mod errors;
 pub mod facts;

@@ -29,7 +29,7 @@ impl Cell {
             return Cell::CannotRun(highwater_words::sweep(lang).too_long.to_owned());
         }
         let ledger = run.ledger_in_slices().await;
-        Cell::Ran(Box::new(Summary::new(&run, &run.outcome(), &ledger)))
+        Cell::Ran(Box::new(Summary::new(&run, &ledger)))
     }
 
     pub fn tone(&self) -> Tone {

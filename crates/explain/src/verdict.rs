@@ -3,7 +3,6 @@
 
 use crate::assessment::{Assessment, Conclusion, Part};
 use crate::causes::{Causes, Inquiry, Kind};
-use crate::headline::Headline;
 use crate::message::figures::list;
 use crate::message::story::{Story, StoryWriter};
 use crate::message::{Sentences, headline, join};
@@ -20,7 +19,6 @@ use std::sync::Arc;
 
 #[derive(Debug)]
 pub struct Verdict<'a> {
-    pub headline: Headline,
     pub assessment: Assessment,
     run: &'a Run,
     ledger: Ledger,
@@ -40,7 +38,6 @@ impl<'a> Verdict<'a> {
         let why = Why::with(run, &ledger);
         let assessment = Assessment::clone(why.assessment());
         Verdict {
-            headline: assessment.headline().clone(),
             assessment,
             run,
             ledger,
@@ -191,8 +188,8 @@ impl<'a> Verdict<'a> {
     pub fn explain(&self, expectation: &Expectation, fact: Option<FactId>) -> Vec<String> {
         let subject = self.subject_of(expectation, fact);
         let subject = subject.filter(|subject| self.worst() != Some(*subject));
-        let group =
-            subject.map(|it| why::Group { explanation: self.why().tell(it), values: Vec::new() });
+        let group = subject
+            .map(|it| why::Group { explanation: self.why().explain(it), values: Vec::new() });
         group.map_or_else(Vec::new, |group| self.sentences.diagnosed(self.why(), &group))
     }
 
@@ -206,7 +203,7 @@ impl<'a> Verdict<'a> {
         }
         // An error is explained by what held its client up.
         let of_error = subject.what.error().and_then(|_| self.writer().reason_at(subject.time));
-        let of_subject = || self.sentences.main_reason(self.why(), &self.why().tell(subject));
+        let of_subject = || self.sentences.main_reason(self.why(), &self.why().explain(subject));
         let reason = of_error.unwrap_or_else(of_subject);
         let words = highwater_words::sandbox(self.sentences.lang());
         let is_about_isr = matches!(expectation.measure, Measure::Isr | Measure::IsrSize);

@@ -27,7 +27,6 @@ mod look;
 mod loss;
 mod phases;
 mod reference;
-mod released;
 mod risk;
 mod rules;
 mod setting;
@@ -118,12 +117,6 @@ pub struct Reading {
     groups: Vec<group::Account>,
     subjects: Vec<Subject>,
 }
-
-// Released programs may share it between threads.
-const _: () = {
-    const fn is_shared<T: Send + Sync + std::panic::RefUnwindSafe>() {}
-    is_shared::<Reading>();
-};
 
 impl Reading {
     /// All that can be explained, by time.
@@ -300,11 +293,6 @@ impl<'a> Why<'a> {
 
     /// Of a harm, it names only faults that trials have confirmed. The first such call runs them.
     pub fn explain(&self, subject: &Subject) -> Explanation {
-        self.with_released_reasons(self.tell(subject))
-    }
-
-    /// The same with waits only as phases.
-    pub fn tell(&self, subject: &Subject) -> Explanation {
         self.confirmed(subject).unwrap_or_else(|| self.explain_from_history(subject))
     }
 

@@ -18,7 +18,8 @@
 //! - `--- waiting 3500ms`: messages that wait at cut links then
 
 use expect_test::expect_file;
-use highwater_explain::headline::{Headline, Late, Totals, Waits};
+use highwater_explain::Assessment;
+use highwater_explain::headline::{Late, Waits};
 use highwater_explain::message::facts::FactWriter;
 use highwater_explain::message::{Names, Sentences, rolling};
 use highwater_explain::why::{Subject, What, Why};
@@ -127,10 +128,7 @@ fn answer(run: &Run, question: &str) -> Vec<String> {
     let lang = Lang::from_tag(rest).unwrap_or_default();
     match wanted {
         "restarts" => rolling::lines(&Rolling::of(run, &run.ledger()), &Names::new(run, lang)),
-        "verdict" => {
-            let totals = Totals::of(&run.outcome());
-            vec![Headline::new(run, &totals, &run.ledger()).sentence(lang)]
-        }
+        "verdict" => vec![Assessment::of(run, &run.ledger()).first_line(lang)],
         "causes" => Verdict::new(run, lang).lines(),
         "waits" => Waits::of(run).iter().map(|waits| waits.clause(lang)).collect(),
         "latency" => Late::of(&run.ledger()).iter().map(|late| late.clause(lang)).collect(),

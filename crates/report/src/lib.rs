@@ -55,7 +55,6 @@ pub use verdict::{
     DivergenceReport, OutagesReport, PartReport, PartitionOutagesReport, PartsReport, RiskReport,
     UnfinishedReport,
 };
-pub use why::FullWhyReport;
 pub use why::{
     ExplanationKind, ExplanationReport, LinkReport, ReasonReport, SettingReport, WhyReport,
 };

@@ -5,7 +5,8 @@ mod phases;
 mod story;
 
 pub use kind::ExplanationKind;
-pub use phases::FullWhyReport;
+use phases::PhaseReport;
+use story::StoryReport;
 
 use crate::FORMAT;
 use crate::words::Language;
@@ -14,11 +15,10 @@ use highwater_explain::message::why::value;
 use highwater_explain::why::{Explanation, Reason, Setting, Subject, Why};
 use highwater_protocol::Time;
 use highwater_scenario::Lang;
-use highwater_sim::Run;
 use serde::Serialize;
 
 /// What `highwater why --json` prints.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct WhyReport {
     /// Number of the format, 1: within it, fields are never removed or redefined.
@@ -33,6 +33,11 @@ pub struct WhyReport {
     pub language: Lang,
     /// Explanations, in order of time.
     pub explanations: Vec<ExplanationReport>,
+    /// The phases of every outage of every client, by client, partition and time. They have no
+    /// gaps.
+    phases: Vec<PhaseReport>,
+    /// The short answer, as `highwater why` prints it.
+    story: StoryReport,
 }
 
 /// Something that happened, and why.
@@ -100,8 +105,9 @@ pub struct LinkReport {
 }
 
 impl WhyReport {
-    /// Explains these of a run's subjects.
-    pub fn new(run: &Run, why: &Why<'_>, subjects: &[&Subject], lang: Lang) -> WhyReport {
+    /// Explains these of a run's subjects, and all of its outages.
+    pub fn new(why: &Why<'_>, subjects: &[&Subject], lang: Lang) -> WhyReport {
+        let run = why.run();
         let sentences = Sentences::new(run, lang);
         let report = |subject: &&Subject| {
             let explanation = why.explain(subject);
@@ -114,6 +120,8 @@ impl WhyReport {
             seed: run.schedule().seed.to_string(),
             language: lang,
             explanations: subjects.iter().map(report).collect(),
+            phases: PhaseReport::all(why, &sentences),
+            story: StoryReport::new(why, &sentences),
         }
     }
 }

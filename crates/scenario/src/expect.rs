@@ -17,8 +17,6 @@ use highwater_sim::{Fact, Outcome, PartitionHistory, ProducerOutcome, Run, Trace
 use std::fmt;
 use std::ops::Deref;
 
-#[expect(deprecated, reason = "it keeps the old name reachable")]
-pub use crate::deprecated::Verdict;
 pub(crate) use runs::{NumberRuns, normalise};
 
 /// What a run had where an expectation looks.

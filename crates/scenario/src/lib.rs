@@ -19,7 +19,6 @@
 //! ```
 
 pub mod ast;
-mod deprecated;
 pub mod diagnostic;
 pub mod edit;
 pub mod editor;

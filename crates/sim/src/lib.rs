@@ -21,7 +21,6 @@
 //!   on it is only recorded here, and `highwater-live` carries it out.
 
 pub mod checks;
-mod deprecated;
 pub mod journal;
 pub mod ledger;
 pub mod outcome;
@@ -41,7 +40,6 @@ pub use world::{network, rng, view};
 
 pub use checks::Violation;
 pub use course::Course;
-pub use deprecated::*;
 pub use divergence::Divergence;
 pub use history::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};
 pub use ledger::Ledger;

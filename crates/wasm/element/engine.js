@@ -31,10 +31,7 @@ export const troubleOf = (error) => troubles.get(error);
 /** @returns {Promise<Engine>} */
 const fetchModule = () =>
   // @ts-expect-error The build writes this file.
-  import("./highwater_figure.js").catch((error) =>
-    // @ts-expect-error Some sites have only the package's own module beside this script.
-    import("./highwater_wasm.js").catch(() => Promise.reject(error)),
-  );
+  import("./highwater_figure.js");
 
 /** Only pages with a sandbox load its script. web/js/figure.mjs builds that from sandbox.js. */
 export const sandboxModule = () =>

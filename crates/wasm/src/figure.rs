@@ -16,9 +16,6 @@ const QUOTED_MAX: usize = 200;
 
 #[derive(Serialize)]
 struct Chosen {
-    /// The element of 0.4.0 reads these two instead of the headings.
-    key: Option<String>,
-    values: Vec<String>,
     headings: Vec<String>,
     scripts: Vec<String>,
     written: usize,
@@ -75,9 +72,9 @@ pub fn choice(
     lang: Option<JsString>,
 ) -> Result<JsValue, JsValue> {
     let (text, choice) = (argument::text(text)?, argument::text(choice)?);
-    let Choice { key, values, headings, scripts, written } =
+    let Choice { headings, scripts, written, .. } =
         figure::choose(&text, &choice, argument::lang(lang)?).map_err(Refusal::option)?;
-    Ok(to_js(&Chosen { key, values, headings, scripts, written }))
+    Ok(to_js(&Chosen { headings, scripts, written }))
 }
 
 /// See [`Choice::is_lead_in`].

@@ -26,7 +26,6 @@ pub mod options;
 #[cfg(not(feature = "schema"))]
 mod options;
 mod refusal;
-mod released;
 mod sandbox;
 #[cfg(feature = "tools")]
 mod searching;
@@ -63,10 +62,6 @@ const TYPES: &str = include_str!("types.ts");
 
 #[wasm_bindgen(typescript_custom_section)]
 const ERROR: &str = include_str!("error.ts");
-
-/// Types that programs import, but that no struct has.
-#[wasm_bindgen(typescript_custom_section)]
-const ALIASES: &str = include_str!("aliases.ts");
 
 /// What is wrong with a script, in the language of a BCP 47 tag; English if there is none.
 #[wasm_bindgen(unchecked_return_type = "Diagnostic[]")]

@@ -9,7 +9,7 @@ use crate::options::{
     PartitionOptions, ProgressReport, Reading, SvgOptions, View, language, partition,
 };
 use crate::refusal::Refusal;
-use crate::{argument, released, to_js};
+use crate::{argument, to_js};
 use highwater_chart::{
     Account, Cache, Chart, ClusterPicture, Extras, Figure, Ghost, Options, Parts, Selection,
     SpaceTime, Theme, first_partition, readout, svg,
@@ -27,6 +27,9 @@ use js_sys::{JsString, Number};
 use std::cell::Cell;
 use std::sync::Arc;
 use wasm_bindgen::prelude::*;
+
+/// The id that `<high-water>` gives its pictures.
+const ELEMENT_ID: &str = "hw";
 
 /// How far a run has come: its events and its time.
 type Reached = (u64, Time);
@@ -146,7 +149,7 @@ impl Simulation {
             options.parts.as_deref().map_or(Ok(Parts::ALL), |it| Parts::parse(it, Lang::En));
         let (is_whole, parts) = (options.all_partitions, parts.map_err(Refusal::option)?);
         let charts_all = is_whole || options.partition.is_none();
-        let is_for_element = options.id.as_deref() == Some(released::ELEMENT_ID);
+        let is_for_element = options.id.as_deref() == Some(ELEMENT_ID);
         let (picture_options, theme) = options.resolve(&self.run)?;
         // The element says it in its verdict.
         let stop = (self.run.is_cut_short() && !is_for_element).then(|| {
@@ -181,7 +184,7 @@ impl Simulation {
         let picture =
             Chart::with_extras((&self.run, account), &picture_options, &mut self.cache, extras);
         let drawn = svg::render(&picture, theme);
-        Ok(if is_for_element { released::with_colours_of_logs(&drawn) } else { with_stop(drawn) })
+        Ok(with_stop(drawn))
     }
 
     fn cluster(

@@ -8,7 +8,6 @@ pub struct Wordings(Vec<String>);
 
 impl Wordings {
     /// `shorter` has tabs between its templates.
-    #[expect(deprecated, reason = "it wraps the raw templates")]
     pub(crate) fn filled(longest: &str, shorter: &str, values: &[&str]) -> Wordings {
         let templates = [longest].into_iter().chain(shorter.split_terminator('\t'));
         templates.map(|template| crate::fill::fill(template, values)).collect()

@@ -11,8 +11,6 @@ pub const SCRIPT: &str = "highwater.script";
 pub const LANGUAGE: &str = "highwater.language";
 /// Where it is kept that single characters are no shortcuts.
 pub const SHORTCUTS: &str = "highwater.shortcuts";
-/// Where earlier releases kept that the settings are folded, as they now always are at first.
-pub const SETTINGS: &str = "highwater.settings";
 /// Where it is kept which steps of the lessons are finished, and what the reader wrote in them.
 pub const LESSONS: &str = "highwater.lessons";
 /// Where the width of the script and the height of the cluster are kept, in CSS pixels.

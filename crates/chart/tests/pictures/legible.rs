@@ -5,8 +5,8 @@ use highwater_chart::{
     first_partition, text_width,
 };
 use highwater_explain::Assessment;
-use highwater_explain::headline::Totals;
 use highwater_sim::Run;
+use highwater_sim::ledger::harms::Kind;
 
 /// On a laptop, on a phone, in a frame, and the least that there is.
 pub const SIZES: [(u32, u32); 4] = [(918, 340), (366, 260), (564, 120), (260, 104)];
@@ -88,7 +88,7 @@ pub fn figures(text: &str) -> Vec<&str> {
 pub fn flaws_of(run: &Run) -> Vec<String> {
     let ledger = run.ledger();
     let (account, mut cache, mut all) = (Account::new(run, &ledger), Cache::default(), Vec::new());
-    let verdict = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
+    let verdict = Assessment::of(run, &ledger);
     for (size, language) in SIZES.iter().flat_map(|it| [(*it, Lang::En), (*it, Lang::ZhHans)]) {
         let picture = on_arrival((run, &account), size, language, &mut cache);
         let (mut flaws, words) = (flaws_of_texts(&picture), highwater_words::chart(language));
@@ -104,7 +104,8 @@ pub fn flaws_of(run: &Run) -> Vec<String> {
             let without_client = harm.rsplit(": ").next().and_then(|it| it.rsplit('：').next());
             figures(without_client.unwrap()).first().is_none_or(|it| figures(&line).contains(it))
         };
-        let is_missing = verdict.headline().tone().is_harmful() && !harms.iter().any(agrees);
+        let is_stated = verdict.harms().impacts.iter().any(|it| it.kind != Kind::Unfinished);
+        let is_missing = is_stated && !harms.iter().any(agrees);
         if is_missing || !verdict.tone().is_harmful() && !harms.is_empty() {
             flaws.push(format!("{harms:?} for {line:?}"));
         }

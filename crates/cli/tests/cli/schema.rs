@@ -9,7 +9,7 @@ use highwater_report::diff::{DiffReport, SweepReport};
 use highwater_report::program::ProgramReport;
 use highwater_report::reference::{ErrorInfo, SettingInfo};
 use highwater_report::{
-    AdviceReport, ComparisonReport, DiagnosticReport, FullWhyReport, PresetReport, Report,
+    AdviceReport, ComparisonReport, DiagnosticReport, PresetReport, Report, WhyReport,
 };
 use highwater_wasm::options::{
     AdviseOptions, AdvisingProgress, DecidingProgress, DecodedLink, FactsOptions, LinkOptions,
@@ -30,7 +30,7 @@ fn schemas() -> [(PathBuf, Value, PathBuf); 10] {
     let docs = root().join("docs");
     [
         ("report", schema::<Report>(), "reference/json.md"),
-        ("why", schema::<FullWhyReport>(), "reference/why-json.md"),
+        ("why", schema::<WhyReport>(), "reference/why-json.md"),
         ("incident", schema::<highwater_incident::Account>(), "reference/incident-json.md"),
         ("advise", schema::<AdviceReport>(), "reference/why-json.md"),
         ("compare", schema::<ComparisonReport>(), "comparison.md"),
@@ -119,7 +119,7 @@ fn the_manual_describes_every_field() {
 fn typescript_types_are_those_of_the_structs() {
     let mut generator = generator();
     generator.subschema_for::<Report>();
-    generator.subschema_for::<FullWhyReport>();
+    generator.subschema_for::<WhyReport>();
     generator.subschema_for::<AdviceReport>();
     generator.subschema_for::<ComparisonReport>();
     generator.subschema_for::<DrillReport>();

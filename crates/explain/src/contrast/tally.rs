@@ -5,12 +5,11 @@ use std::cmp::Ordering;
 
 use highwater_protocol::{Micros, order};
 use highwater_sim::ledger::harms::{Harm, Kind, Owner, Part, Rank, Unit};
-use highwater_sim::{Ledger, Outcome, Run};
+use highwater_sim::{Ledger, Run};
 use highwater_words::{Lang, count};
 
 use super::Row;
 use crate::Assessment;
-use crate::headline::Totals;
 use crate::message::figures::rough_duration;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -294,8 +293,8 @@ pub struct Summary {
 }
 
 impl Summary {
-    pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Summary {
-        let assessment = Assessment::new(run, &Totals::of(outcome), ledger);
+    pub fn new(run: &Run, ledger: &Ledger) -> Summary {
+        let assessment = Assessment::of(run, ledger);
         Summary { tally: Tally::new(run, ledger, &assessment), assessment }
     }
 }

@@ -3,7 +3,6 @@
 use super::{Harm, HarmKind};
 use crate::Assessment;
 use crate::contrast::{Measure, Tally};
-use crate::deprecated::patience;
 use crate::why::each_once;
 use highwater_protocol::{Micros, PartitionId};
 use highwater_sim::history::{GroupHistory, GroupPartition};
@@ -22,9 +21,6 @@ pub struct Figures {
     pub unread: Vec<Micros>,
     /// By group id.
     pub groups: Vec<GroupFigures>,
-    /// How long writes can be expected to wait under the run's failures.
-    #[deprecated(since = "0.2.0", note = "`ProducerFigures::waited` is zero for a harmless wait")]
-    pub patience: Micros,
     /// The figures of `diff`, from which advice is worded.
     pub tally: Tally,
     /// The records that each throttled replica lacks at the end.
@@ -159,11 +155,9 @@ impl Figures {
             stalled: partition.time_stalled(),
         });
         let gone = ledger.producers.iter().map(|own| own.count(RecordRun::is_read_and_gone));
-        #[expect(deprecated)]
         Figures {
             tally,
             throttled: Throttled::all(run).iter().map(|it| (it.partition, it.behind)).collect(),
-            patience: patience(run.schedule()),
             producers,
             partitions: partitions.collect(),
             groups,

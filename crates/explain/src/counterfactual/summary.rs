@@ -338,7 +338,7 @@ impl AdviceWriter<'_> {
         }
     }
 
-    /// The released figure of failed writes includes those that have no response yet.
+    /// The figure of failed writes in the JSON includes those that have no response yet.
     fn name(&self, kind: Kind, has_pending: bool) -> &'static str {
         let t = remedy(self.lang);
         match kind {

@@ -3,7 +3,6 @@
 use super::figures::count;
 use super::{Names, capital, join, texts};
 use crate::assessment::{Assessment, Conclusion, Part};
-use crate::headline::Headline;
 use crate::notice::Notice;
 use crate::unfinished::Unfinished;
 use highwater_protocol::NodeId;
@@ -20,11 +19,6 @@ pub(crate) fn first_sentence(conclusion: &Conclusion, lang: Lang) -> String {
         _ if conclusion.says_nothing_of_data() => capital(t.head_but(&conclusion.clause(lang))),
         _ => conclusion.sentence(lang),
     }
-}
-
-/// A statement that follows the first sentence.
-pub fn sentence(statement: &Headline, lang: Lang) -> String {
-    statement.conclusion().sentence(lang)
 }
 
 impl Conclusion {

@@ -224,12 +224,6 @@ impl Why<'_> {
         Group { explanation: self.explain(&whole), values }
     }
 
-    /// The same with waits only as phases.
-    pub fn tell_group(&self, subject: &Subject) -> Group {
-        let (whole, values) = self.whole(subject);
-        Group { explanation: self.tell(&whole), values }
-    }
-
     /// The subject and the numbers of a [`Group`].
     pub(crate) fn whole(&self, subject: &Subject) -> (Subject, Vec<(u64, u64)>) {
         let (mut whole, mut values) = (subject.clone(), Vec::<(u64, u64)>::new());

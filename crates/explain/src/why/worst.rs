@@ -65,7 +65,7 @@ impl Why<'_> {
         self.subject_of(&self.assessment().stated().next()?.impact)
     }
 
-    pub(crate) fn subject_of(&self, impact: &Impact) -> Option<&Subject> {
+    pub fn subject_of(&self, impact: &Impact) -> Option<&Subject> {
         self.greatest(|subject| {
             let client = subject.what.client();
             let is_its = match (&impact.figure, &subject.what) {

@@ -91,7 +91,7 @@ mod tests {
     use highwater_protocol::PartitionId;
 
     #[test]
-    fn requests_keep_their_released_name() {
+    fn all_requests_of_an_administrator_have_one_name() {
         let reason = Because::MoveAsked { partition: PartitionId(0), replicas: Vec::new() };
         assert_eq!(of_reason(&reason), "asked");
         assert_eq!(of_reason(&Because::ElrCleared), "asked");

@@ -1,34 +1,16 @@
 //! The phases of every outage, as programs read them.
 
 use highwater_explain::message::Sentences;
-use highwater_explain::why::{Subject, Why};
+use highwater_explain::why::Why;
 use highwater_scenario::Lang;
 use highwater_sim::pause::at_once;
 use highwater_sim::waits::{Ending, Outage, Replay, Wait, Waiter};
 use serde::Serialize;
 
-use super::WhyReport;
-use super::story::StoryReport;
-
-// Programs build the released `WhyReport` as a literal, so it can gain no field.
-/// What `highwater why --json` prints.
-#[derive(Clone, PartialEq, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[cfg_attr(feature = "schema", schemars(rename = "WhyReport"))]
-pub struct FullWhyReport {
-    #[serde(flatten)]
-    report: WhyReport,
-    /// The phases of every outage of every client, by client, partition and time. They have no
-    /// gaps.
-    phases: Vec<PhaseReport>,
-    /// The short answer, as `highwater why` prints it.
-    story: StoryReport,
-}
-
 /// A part of an outage in which the same obstacles were in the way.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-struct PhaseReport {
+pub(super) struct PhaseReport {
     /// The name of the producer, the consumer or the group.
     client: String,
     /// `producer`, `consumer` or `group`.
@@ -68,10 +50,9 @@ struct WaitReport {
     value_us: Option<u64>,
 }
 
-impl FullWhyReport {
-    /// Explains these of a run's subjects, and all of its outages.
-    pub fn new(why: &Why<'_>, subjects: &[&Subject], lang: Lang) -> FullWhyReport {
-        let (run, sentences) = (why.run(), Sentences::new(why.run(), lang));
+impl PhaseReport {
+    pub(super) fn all(why: &Why<'_>, sentences: &Sentences) -> Vec<PhaseReport> {
+        let run = why.run();
         let names = highwater_explain::message::Names::new(run, Lang::En);
         let wait = |wait: &Wait| WaitReport {
             wait: wait.kind.name(),
@@ -104,7 +85,6 @@ impl FullWhyReport {
                 text: sentences.phase(told),
             }));
         }
-        let story = StoryReport::new(why, &sentences);
-        FullWhyReport { report: WhyReport::new(run, why, subjects, lang), phases, story }
+        phases
     }
 }

@@ -1,4 +1,4 @@
-//! `until` and `every`, for which a released `Statement::At` has no fields.
+//! Actions that end at an instant (`until`), or repeat (`every`).
 
 use super::Action;
 use crate::literal::Duration;

@@ -1,24 +1,22 @@
 //! `run`, `why`, `advise` and `search` agree.
 
 use super::{Case, Claims, for_scripts};
+use highwater_explain::Verdict;
 use highwater_explain::counterfactual::{Advisor, Figures, HarmKind};
 use highwater_explain::why::What;
-use highwater_explain::{Headline, Part, Verdict};
 use highwater_protocol::Micros;
 use highwater_scenario::Lang;
 use highwater_search::{Harm, Search, Space};
+use highwater_sim::ledger::harms::Figure;
 use highwater_sim::ledger::total;
 
 /// The figure that the verdict states for a kind of harm.
 fn stated(verdict: &Verdict, kind: HarmKind) -> Option<u64> {
-    let all = Part::ALL.into_iter().flat_map(|part| verdict.assessment.about(part));
-    all.filter_map(|statement| match (statement, kind) {
-        (Headline::Lost(records), HarmKind::Lost)
-        | (Headline::AtRisk(records), HarmKind::AtRisk)
-        | (Headline::Duplicated(records), HarmKind::Duplicated) => Some(*records),
-        (Headline::WriteOutage(outage), HarmKind::Waited)
-        | (Headline::ReadOutage(outage), HarmKind::Unread) => Some(total(&outage.intervals).0),
-        (Headline::Waited(longest), HarmKind::Waited) => Some(longest.0),
+    let impacts = verdict.assessment.harms().impacts.iter();
+    let own = impacts.filter(|impact| HarmKind::against(impact.kind) == kind);
+    own.filter_map(|impact| match &impact.figure {
+        Figure::Amount(amount) => Some(*amount),
+        Figure::Outages { intervals, .. } => Some(total(intervals).0),
         _ => None,
     })
     .max()

@@ -165,7 +165,7 @@ fn each_harm_of_each_example_has_one_reason() {
                 |kind| kind == harm.kind || (harm.kind, kind) == (Kind::Writes, Kind::Failed);
             let subjects = why.subjects().iter().filter(|it| worst(it).is_some_and(is_its));
             let reasons =
-                Vec::from_iter(subjects.map(|it| sentences.main_reason(why, &why.tell(it))));
+                Vec::from_iter(subjects.map(|it| sentences.main_reason(why, &why.explain(it))));
             let is_same = reasons.iter().any(|it| in_story.contains(it));
             assert!(is_same, "{}: {in_story}\n{reasons:#?}", preset.id);
             harms += 1;

@@ -102,7 +102,7 @@ pub fn all_clear(script: &str, claims: &mut Claims) {
     }
     run.finish();
     let totals = Totals::of(&run.outcome());
-    let assessment = Assessment::new(&run, &totals, &run.ledger());
+    let assessment = Assessment::of(&run, &run.ledger());
     if assessment.tone().is_harmful() {
         return;
     }

@@ -1,26 +1,27 @@
 //! What is said about consumer groups, held against the ledger and the history.
 
 use super::{Case, Claims, for_generated, reasons, scripts};
+use highwater_explain::Verdict;
 use highwater_explain::counterfactual::{Figures, HarmKind};
-use highwater_explain::headline::{GroupStatement, Trouble};
 use highwater_explain::message::Sentences;
 use highwater_explain::why::{Because, InGroup, Reason, Subject, What};
-use highwater_explain::{Headline, Part, Verdict};
 use highwater_scenario::Lang;
+use highwater_sim::ledger::harms::{Aspect, Figure, Kind, Owner};
 
 /// The verdict, `why` and `advise` all give the ledger's figures.
 fn figures(case: &Case, verdict: &Verdict, claims: &mut Claims) {
     let (sums, figures) = (case.run.outcome().groups[0], Figures::of(&case.run));
     let (mut stated, mut explained) = ([0; 3], [0; 3]);
-    for statement in verdict.assessment.about(Part::Reads) {
-        let Headline::Group(GroupStatement { trouble, .. }) = statement else { continue };
-        match *trouble {
-            Trouble::Skipped(records) => stated[0] = records,
-            Trouble::Repeated(records) => stated[1] = records,
-            Trouble::Gone(records) => stated[2] = records,
+    let impacts = &verdict.assessment.harms().impacts;
+    let of_reads = || impacts.iter().filter(|impact| impact.kind.aspect() == Aspect::Reads);
+    for impact in of_reads().filter(|impact| impact.kind.owner() == Owner::Group) {
+        match (impact.kind, &impact.figure) {
+            (Kind::Skipped, Figure::Amount(records)) => stated[0] = *records,
+            (Kind::Repeated, Figure::Amount(records)) => stated[1] = *records,
+            (Kind::ProcessedAndGone, Figure::Amount(records)) => stated[2] = *records,
             _ => {}
         }
-        claims.check("is explained", verdict.why().about(statement).is_some(), statement);
+        claims.check("is explained", verdict.why().subject_of(impact).is_some(), impact);
     }
     for subject in verdict.why().subjects() {
         match subject.what {
@@ -40,7 +41,7 @@ fn figures(case: &Case, verdict: &Verdict, claims: &mut Claims) {
     claims.check("verdict", stated == counted, &(stated, counted));
     claims.check("why", explained == counted, &(explained, counted));
     claims.check("advise", advised == counted[..2], &(advised, counted));
-    let is_well = verdict.assessment.about(Part::Reads).next().is_none();
+    let is_well = of_reads().next().is_none();
     let is_whole = verdict.ledger().groups[0].outages.is_empty();
     claims.check("reads were well", !is_well || is_whole, &verdict.lines());
 }

@@ -4,25 +4,23 @@
 //! trials that it checks work on schedules, end early and compare stretches of time.
 
 use super::{Case, Claims, for_generated, scripts};
+use highwater_explain::Verdict;
 use highwater_explain::causes::{Cause, Kind};
-use highwater_explain::headline::Totals;
-use highwater_explain::standing::Standing;
-use highwater_explain::{Assessment, Headline, Part, Verdict};
 use highwater_protocol::{Event, Time};
-use highwater_sim::ledger::harms;
+use highwater_sim::ledger::harms::{self, Figure, GroupHealth, Harms};
 use highwater_sim::ledger::{Answer, DELAY, Outages, RecordRun, TransactionFate, total};
 use highwater_sim::{Run, TraceEvent};
 
 /// How much of each harm a run has: records, microseconds or occasions.
 fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
     let (ledger, history) = (run.ledger(), run.history());
-    let standings = Standing::of(run, &ledger);
+    let standings = GroupHealth::of(run, &ledger);
     let records = |is_it: &dyn Fn(&RecordRun) -> bool| {
         let all = ledger.producers.iter().flat_map(|it| &it.runs);
         all.filter(|it| is_it(it)).map(|it| it.count).sum()
     };
     let time = |own: &Outages| own.partitions.iter().map(|(_, times)| total(times).0).sum::<u64>();
-    let of_groups = |amount: fn(&Standing) -> u64| standings.iter().map(amount).sum();
+    let of_groups = |amount: fn(&GroupHealth) -> u64| standings.iter().map(amount).sum();
     let is_alone = |index: u16| run.schedule().consumers[usize::from(index)].group().is_none();
     let (groups, consumers) = (ledger.groups.iter(), ledger.consumers.iter());
     let amount = |kind: &Kind| match kind {
@@ -54,9 +52,9 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
         Kind::Loop => harms::of(run, &ledger).iter().any(|it| it.kind == Kind::Loop).into(),
         Kind::Behind => of_groups(|it| it.behind.iter().map(|it| it.1).sum()),
         Kind::Slow => {
-            let verdict = Assessment::new(run, &Totals::of(&run.outcome()), &ledger);
-            let longest = verdict.about(Part::Writes).filter_map(|it| match it {
-                Headline::Waited(longest) => Some(longest.0),
+            let impacts = Harms::new(run, &ledger).impacts.into_iter();
+            let longest = impacts.filter_map(|impact| match (impact.kind, impact.figure) {
+                (Kind::Slow, Figure::Amount(longest)) => Some(longest),
                 _ => None,
             });
             longest.max().unwrap_or(0)

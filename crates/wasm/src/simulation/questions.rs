@@ -13,7 +13,7 @@ use highwater_chart::first_partition;
 use highwater_compare::Comparison;
 use highwater_explain::why::{Subject, concerns};
 use highwater_protocol::{FactId, Time};
-use highwater_report::{ComparisonReport, FactReport, FullWhyReport, StateReport, trace_hash};
+use highwater_report::{ComparisonReport, FactReport, StateReport, WhyReport, trace_hash};
 use highwater_scenario::Lang;
 use highwater_sim::Run;
 use js_sys::{JsString, Number};
@@ -32,30 +32,6 @@ impl Simulation {
     ) -> Result<JsValue, JsValue> {
         let state = StateReport::new(&self.run, argument::time(time_us)?);
         Ok(to_js(&state.ok_or_else(|| Refusal::not_reached(&self.run))?))
-    }
-
-    /// The fact of this number: the ones before and after it are one less and one more.
-    ///
-    /// # Errors
-    /// If the run has fewer facts so far.
-    #[wasm_bindgen(unchecked_return_type = "Fact")]
-    pub fn fact(&self, id: Number) -> Result<JsValue, JsValue> {
-        let fact = FactReport::new(&self.run, FactId(argument::read("id", id)?));
-        Ok(to_js(&fact.ok_or_else(|| Refusal::not_reached(&self.run))?))
-    }
-
-    /// How many facts there are until an instant that the run has reached, that instant included:
-    /// the number of the next one.
-    ///
-    /// # Errors
-    /// If it has not reached it.
-    #[wasm_bindgen(js_name = factsUntil)]
-    pub fn facts_until(
-        &self,
-        #[wasm_bindgen(js_name = timeUs)] time_us: Number,
-    ) -> Result<u32, JsValue> {
-        let count = self.run.facts_until(argument::time(time_us)?);
-        Ok(count.ok_or_else(|| Refusal::not_reached(&self.run))?)
     }
 
     /// Every fact in a time window; by default all facts so far.
@@ -186,7 +162,7 @@ impl Simulation {
             (None, Some(at)) => why.around(at, partition).into_iter().collect(),
             (None, None) => all.filter(|subject| concerns(subject, partition)).collect(),
         };
-        Ok(to_js(&FullWhyReport::new(why, &subjects, lang)))
+        Ok(to_js(&WhyReport::new(why, &subjects, lang)))
     }
 
     pub(crate) fn searching(&self, options: &SearchOptions) -> Result<Searching, Refusal> {

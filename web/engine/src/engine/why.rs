@@ -70,7 +70,7 @@ impl Done {
     }
 
     fn explanation(&self, place: usize) -> &Explanation {
-        let explain = || self.analysis().tell(&self.subjects()[place]);
+        let explain = || self.analysis().explain(&self.subjects()[place]);
         self.explained(place).get_or_init(explain)
     }
 

@@ -3,7 +3,7 @@
 use crate::msg::Term;
 use crate::text::Num;
 pub use highwater_chart::TimeAxis;
-use highwater_chart::{OverviewRow, PanelKind, Picture, Rect, Theme, svg};
+use highwater_chart::{Chart, OverviewRow, PanelKind, Rect, Theme, svg};
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -64,11 +64,7 @@ pub struct PartitionRow {
 
 impl Drawing {
     /// A picture as the page shows it. `name` names a partition.
-    pub fn of(
-        picture: &Picture,
-        partition: String,
-        name: impl Fn(PartitionId) -> String,
-    ) -> Drawing {
+    pub fn of(picture: &Chart, partition: String, name: impl Fn(PartitionId) -> String) -> Drawing {
         let row = |row: OverviewRow| PartitionRow {
             partition: name(row.partition),
             words: row.name,

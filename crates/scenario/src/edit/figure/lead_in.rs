@@ -1,4 +1,4 @@
-//! Whether a figure's `at` is the moment of its point, or leads up to it, as it did in 0.4.0.
+//! Whether a figure's `at` is the moment of its point, or leads up to it.
 
 use super::Choice;
 use crate::compile;

@@ -3,10 +3,10 @@
 use super::*;
 use crate::engine::presets;
 use highwater_chart::Account;
-use highwater_explain::headline::{Outage, Tone, Totals, Trouble};
-use highwater_explain::{Assessment, Headline};
+use highwater_explain::Assessment;
+use highwater_explain::headline::Tone;
 use highwater_protocol::Time;
-use highwater_sim::ledger::harms::{self, Kind};
+use highwater_sim::ledger::harms::{self, Figure, Kind};
 use highwater_sim::ledger::total;
 use highwater_sim::{PartitionHistory, Process, ReplicaState, Role, Run, Series};
 use std::fmt::Write as _;
@@ -36,10 +36,10 @@ fn line(preset: &Preset) -> String {
     let plan = highwater_scenario::compile(preset.script()).plan.expect("examples compile");
     let mut run = Run::new(plan.schedule);
     run.finish();
-    let assessment = Assessment::new(&run, &Totals::of(&run.outcome()), &run.ledger());
+    let assessment = Assessment::of(&run, &run.ledger());
     let worst = worst(&assessment).filter(|(kind, _)| outcome(kind, 0, Lang::En).is_some());
     let (kind, amount) = worst.unwrap_or_else(|| {
-        panic!("{}: cards have no words for {:?}", preset.id, assessment.headline())
+        panic!("{}: cards have no words for {:?}", preset.id, assessment.first_kind())
     });
     let mut line = format!("{} {} {kind} {amount}", preset.id, assessment.tone().word());
     for (class, path) in sketch(&run).into_iter().filter(|(_, path)| !path.is_empty()) {
@@ -50,33 +50,26 @@ fn line(preset: &Preset) -> String {
 
 /// The verdict's first statement.
 fn worst(assessment: &Assessment) -> Option<(&'static str, u64)> {
-    let length = |outage: &Outage| total(&outage.intervals).0;
-    Some(match assessment.headline() {
-        Headline::Lost(records) => ("lost", *records),
-        Headline::Duplicated(records) => ("duplicated", *records),
-        Headline::Missed { records, .. } => ("skipped", *records),
-        Headline::Reordered(records) => ("reordered", *records),
-        Headline::Delivery(it) => (it.kind.name(), it.records),
-        Headline::Failed(records) => ("failed", *records),
-        Headline::NoWrites => ("no-writes", 0),
-        Headline::WritesStopped { .. } => ("stopped", 0),
-        Headline::Diverged { .. } => ("diverged", 0),
-        Headline::WriteOutage(outage) => ("writes", length(outage)),
-        Headline::ReadOutage(outage) => ("reads", length(outage)),
-        Headline::Waited(time) => ("waited", time.0),
-        Headline::NoLeader { time, .. } => ("leaderless", time.0),
-        Headline::Good | Headline::NotGuaranteed(_) => match assessment.tone() {
-            Tone::Fair => ("unfinished", 0),
-            _ => ("good", 0),
-        },
-        Headline::Group(group) => match &group.trouble {
-            Trouble::Skipped(records) => ("skipped", *records),
-            Trouble::Repeated(records) => ("repeated", *records),
-            Trouble::Behind(records) => ("behind", *records),
-            Trouble::Idle(outage) => ("reads", length(outage)),
-            Trouble::Stuck { longest: (from, to), .. } => ("commits", to.since(*from).0),
-            _ => return None,
-        },
+    let mut impacts = assessment.harms().impacts.iter();
+    let Some(impact) = impacts.find(|impact| impact.kind != Kind::Unfinished) else {
+        return Some((if assessment.tone() == Tone::Fair { "unfinished" } else { "good" }, 0));
+    };
+    let name = match impact.kind {
+        Kind::Missed => "skipped",
+        Kind::Slow => "waited",
+        Kind::Idle => "reads",
+        kind => kind.name(),
+    };
+    Some(match (impact.kind, &impact.figure) {
+        (_, Figure::NoWrites) => ("no-writes", 0),
+        (_, Figure::StoppedSince { .. }) => ("stopped", 0),
+        (Kind::Diverged, _) => (name, 0),
+        (Kind::CommitsStuck, Figure::Outages { intervals, .. }) => {
+            ("commits", total(&intervals[..1]).0)
+        }
+        (_, Figure::Outages { intervals, .. }) => (name, total(intervals).0),
+        (_, Figure::Amount(amount)) => (name, *amount),
+        (_, Figure::Error { .. }) => (name, impact.others as u64 + 1),
         _ => return None,
     })
 }

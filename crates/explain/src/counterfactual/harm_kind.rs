@@ -1,4 +1,4 @@
-//! The kinds of harm by the names that advice has released for them.
+//! The kinds of harm that advice is about, by their names in the JSON.
 
 use highwater_sim::ledger::harms::{Kind, Owner};
 

@@ -1,4 +1,4 @@
-// Pages that were written for an earlier release, and the addresses of the engine.
+// Figures whose `at` leads up to their point, and the addresses of the engine.
 import assert from "node:assert/strict";
 import { test } from "../harness.mjs";
 
@@ -7,7 +7,7 @@ const SLIDER = 'parts="producers roles acks isr lost" speed="20" slider="web ack
 
 function publish(site, attributes, headers) {
   const head = '<!doctype html><link rel="icon" href="data:,"><script type="module" src="high-water.js"></script>';
-  return site.put("old.html", `${head}${attributes.map((own) => `<high-water ${own}><pre hidden>${SCRIPT}</pre></high-water>`).join("")}`, "text/html", headers);
+  return site.put("lead-in.html", `${head}${attributes.map((own) => `<high-water ${own}><pre hidden>${SCRIPT}</pre></high-water>`).join("")}`, "text/html", headers);
 }
 
 /** Resolves to the instants, in seconds, that the figure passes after an act, up to the end of its run. */
