@@ -18,6 +18,8 @@ mod compare;
 mod conform;
 mod diff;
 mod docs;
+#[cfg(test)]
+mod documented;
 mod drill;
 mod excerpt;
 mod failure;
