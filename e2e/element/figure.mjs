@@ -133,6 +133,17 @@ test("another page can steer it and hears of it", async ({ page, site }) => {
   assert.equal(await page.evaluate(() => globalThis.seen.at(-1)), "error");
 });
 
+test("another page can pause it, and choose the playground of its link", async ({ page, site }) => {
+  await page.goto(publish(site, `<high-water at="1s" speed="0.1" playground="elsewhere/"><pre hidden>${SCRIPT}</pre></high-water>`));
+  const figure = page.locator("high-water");
+  await told(figure);
+  assert.match(await figure.locator("a").getAttribute("href"), /\/elsewhere\/.*#d1:/);
+  await figure.evaluate((figure) => figure.play());
+  await figure.getByRole("button", { name: "Pause" }).waitFor();
+  await figure.evaluate((figure) => figure.pause());
+  await figure.getByRole("button", { name: "Pause" }).waitFor({ state: "hidden" });
+});
+
 test("it needs nothing that a strict policy forbids", async ({ page, site }) => {
   const rules = ["default-src 'none'", "script-src 'self' 'wasm-unsafe-eval'", "img-src data:"];
   const policy = [...rules, "connect-src 'self'", "style-src 'self'"].join("; ");

@@ -153,4 +153,25 @@ mod tests {
             assert!(manual.contains(&format!("`{word}`")), "{word}");
         }
     }
+
+    /// The words in the first column of the manual's table that has this header.
+    fn documented(header: &str) -> Vec<&'static str> {
+        let manual = include_str!("../../../../docs/reference/element.md");
+        let table = manual.split_once(header).expect("the manual has the table").1;
+        let rows = table.lines().skip(2).take_while(|line| line.starts_with('|'));
+        let cells = rows.filter_map(|row| row.split('|').nth(1));
+        cells.flat_map(|cell| cell.split('`').skip(1).step_by(2)).collect()
+    }
+
+    #[test]
+    fn every_attribute_value_and_part_of_the_manual_is_known() {
+        let attributes = documented("| attribute | meaning |");
+        let unknown = attributes.iter().find(|name| !OWN.split(' ').any(|own| own == **name));
+        assert_eq!(unknown, None);
+        let shown = documented("| value | what the figure shows |").join(" ");
+        let element = Element::new(&format!("<high-water show=\"{shown}\">"));
+        assert!(element.mistakes(Lang::En).is_empty(), "{shown}");
+        let parts = documented("| part | what it adds |").join(" ");
+        assert_eq!(Parts::parse(&parts, Lang::En).err(), None);
+    }
 }

@@ -171,7 +171,7 @@ fn lines_of_script_happen_now_and_replay_to_the_same_hash() {
 fn the_program_gets_the_addresses_and_signals_and_its_failure_counts() {
     let folder =
         Folder::with("a.hw", "topic orders replicas=[1,2,3]\nexpect leader of orders/0 = 2\n");
-    let program = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL; exec sleep 600";
+    let program = "echo $SPRING_KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL; exec sleep 600";
     let cluster = Cluster::start(
         &folder,
         &["a.hw", "--report", "a.xml", "--journal", "a.journal", "--", "sh", "-c", program],

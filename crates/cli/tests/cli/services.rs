@@ -3,6 +3,7 @@
 
 mod evidence;
 mod failures;
+mod files;
 mod gaps;
 mod handlers;
 pub mod program;
