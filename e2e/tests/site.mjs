@@ -55,7 +55,7 @@ test("the tool writes a site with a page for each example and error, and an exam
     const pages = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".html") && dirname(name) !== ".");
     assert.deepEqual(pages.sort(), [...new Set(["", "zh-Hans/", "zh-Hant/"].flatMap((lang) => wanted.map((name) => `${lang}${name}.html`)))].sort());
     checkPages(folder, pages);
-    const published = readFileSync(new URL("../../releases/0.3.0/site.txt", import.meta.url), "utf8").match(/\S+\.html$/gm);
+    const published = readFileSync(new URL("../../stored/site/list.txt", import.meta.url), "utf8").match(/\S+\.html$/gm);
     assert.deepEqual(published.filter((name) => !existsSync(join(folder, name))), [], "a release had these addresses");
 
     await page.setViewportSize({ width: 390, height: 844 });

@@ -197,7 +197,7 @@ mod tests {
 
     #[test]
     fn the_list_of_a_release_is_read() {
-        let (folder, list) = (tempfile::tempdir().unwrap(), "../../releases/0.3.0/site.txt");
+        let (folder, list) = (tempfile::tempdir().unwrap(), "../../stored/site/list.txt");
         let root = folder.path();
         fs::copy(list, root.join(LIST)).unwrap();
         let made = Folder::open(root).ok().map(|folder| folder.made.len());

@@ -176,18 +176,12 @@ mod tests {
     }
 
     #[test]
-    fn files_of_releases_are_known_with_their_scripts() {
-        const FILES: [&str; 2] = [
-            include_str!("../../../../releases/0.4.0/stored/single.html"),
-            include_str!("../../../../releases/0.5.0/stored/single.html"),
-        ];
-        let script = include_str!("../../../../releases/files/single.hw");
+    fn a_stored_file_is_known_with_its_script() {
+        let script = include_str!("../../../../stored/scripts/single.hw");
         let folder = tempfile::tempdir().unwrap();
         let path = &folder.path().join("a.html");
-        for old in FILES {
-            fs::write(path, old).unwrap();
-            assert_eq!(write(path, EMPTY, None).unwrap().unwrap().text, script);
-        }
+        fs::write(path, include_str!("../../../../stored/site/single.html")).unwrap();
+        assert_eq!(write(path, EMPTY, None).unwrap().unwrap().text, script);
     }
 
     #[test]

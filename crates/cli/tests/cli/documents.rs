@@ -25,7 +25,7 @@ pub fn documents() -> Vec<PathBuf> {
         "docs/zh-CN",
         "docs/zh-CN/reference",
         "crates/conformance/cases",
-        "releases",
+        "stored",
     ])
 }
 

@@ -3,22 +3,26 @@
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// These never get a new value within a format. `releases/schemas.rs` holds them to that.
-const CLOSED: [&str; 7] = [
-    "Answer",
-    "GuaranteeState",
-    "Helps",
-    "LeaderRecoveryState",
-    "MetricKind",
-    "SessionEnd",
-    "Tone",
+/// These never get a new value within a format, so `UPDATE_EXPECT` doesn't renew this list.
+const CLOSED: [(&str, &str); 7] = [
+    ("Answer", "acknowledged refused timed_out pending"),
+    ("GuaranteeState", "kept broken not_promised"),
+    ("Helps", "fully partly not"),
+    ("LeaderRecoveryState", "recovered recovering"),
+    ("MetricKind", "gauge count"),
+    ("SessionEnd", "expired closed"),
+    ("Tone", "good fair bad neutral"),
 ];
 
+fn is_closed(name: &str) -> bool {
+    CLOSED.iter().any(|(closed, _)| *closed == name)
+}
+
 /// The keyword by which a schema says so.
-pub const CAN_GROW: &str = "x-can-grow";
+const CAN_GROW: &str = "x-can-grow";
 
 /// The words of an enum. None for any other schema.
-pub fn values(schema: &Value) -> Vec<&str> {
+fn values(schema: &Value) -> Vec<&str> {
     let list = |key: &str| schema[key].as_array().into_iter().flatten();
     let own = list("enum").chain([&schema["const"]]).filter_map(Value::as_str);
     own.chain(list("oneOf").flat_map(values)).collect()
@@ -27,7 +31,7 @@ pub fn values(schema: &Value) -> Vec<&str> {
 /// Says of every enum in a schema, which has this `name`, whether it can grow.
 pub fn mark(name: &str, schema: &mut Value) {
     if !values(schema).is_empty() {
-        let can_grow = !CLOSED.contains(&name);
+        let can_grow = !is_closed(name);
         let rule = match can_grow {
             true => "A later release may add values.",
             false => "No release of this format adds a value.",
@@ -41,7 +45,7 @@ pub fn mark(name: &str, schema: &mut Value) {
 }
 
 /// The enums within a marked schema, by their names or those of their fields.
-pub fn all(schema: &Value) -> BTreeMap<&str, &Value> {
+fn all(schema: &Value) -> BTreeMap<&str, &Value> {
     let mut found = BTreeMap::new();
     for (name, part) in schema.as_object().into_iter().flatten() {
         match part[CAN_GROW].is_boolean() {
@@ -56,7 +60,10 @@ pub fn all(schema: &Value) -> BTreeMap<&str, &Value> {
 pub fn rows(schemas: &[Value]) -> String {
     let enums: BTreeMap<&str, &Value> = schemas.iter().flat_map(all).collect();
     let code = |words: Vec<&str>| format!("`{}`", words.join("`, `"));
-    let closed = CLOSED.map(|name| format!("\n| `{name}` | no: {} |", code(values(enums[name]))));
-    let open = enums.keys().copied().filter(|name| !CLOSED.contains(name));
+    let closed = CLOSED.map(|(name, promised)| {
+        assert_eq!(values(enums[name]).join(" "), promised, "{name} needs a new format to change");
+        format!("\n| `{name}` | no: {} |", code(values(enums[name])))
+    });
+    let open = enums.keys().copied().filter(|name| !is_closed(name));
     format!("{}\n| {} | yes |", closed.concat(), code(open.collect()))
 }

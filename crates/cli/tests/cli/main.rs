@@ -21,13 +21,13 @@ mod import;
 mod lookup;
 mod pictures;
 mod reading;
-mod releases;
 mod run;
 mod schema;
 mod secrets;
 #[cfg(unix)]
 mod services;
 mod setups;
+mod stored;
 mod terminal;
 mod tool;
 mod writing;

@@ -15,10 +15,10 @@ use serde_json::{Value, json};
 use std::process::{Command, Stdio};
 use std::thread;
 
-pub const CLUSTER: &str = "brokers 1\ncluster offsets.topic.replication.factor=1 \
+const CLUSTER: &str = "brokers 1\ncluster offsets.topic.replication.factor=1 \
     offsets.topic.num.partitions=1\ntopic orders\ntopic other\n";
-pub const KILL: &str = "at 0s after commit crash program app for 100ms\n";
-pub const SINK: [&str; 4] = ["--input", "orders=order.json", "--results", "cat db"];
+const KILL: &str = "at 0s after commit crash program app for 100ms\n";
+const SINK: [&str; 4] = ["--input", "orders=order.json", "--results", "cat db"];
 const SECRET: &str = "4111-1111";
 
 struct Tested {

@@ -1,5 +1,5 @@
 //! Journals: replayed where the run is the same, and otherwise shown without a verdict.
-//! `releases/cluster.rs` opens those that releases wrote.
+//! `stored/journals.rs` opens those that releases wrote.
 
 use super::processes::{LINGER, READY};
 use super::{Cluster, REQUEST, produce};
