@@ -60,16 +60,6 @@ impl Chart {
         frame.lay_out().0
     }
 
-    /// The same without an account: only truncations are marked.
-    pub fn new(
-        history: &History,
-        schedule: &Schedule,
-        options: &Options,
-        cache: &mut Cache,
-    ) -> Chart {
-        Chart::with_account(history, schedule, &Account::default(), options, cache)
-    }
-
     /// The same with what only some pictures have.
     pub fn with_extras(
         of: (&Run, &Account),

@@ -32,17 +32,6 @@ pub enum PanelKind {
 }
 
 impl PanelKind {
-    pub const PARTITION: [PanelKind; 5] = {
-        use PanelKind::*;
-        [Actions, Replicas, Isr, Offsets, Producers]
-    };
-
-    /// All that need no account, no consumer groups and only one controller.
-    pub const ALL: [PanelKind; 7] = {
-        use PanelKind::*;
-        [Actions, Leaders, LeaderCount, Replicas, Isr, Offsets, Producers]
-    };
-
     /// The panels that a picture of `history` has by default. With a height, those that are not
     /// about the partition's replicas and offsets are left out if there is no room for them.
     pub fn suited(history: &History) -> Vec<PanelKind> {

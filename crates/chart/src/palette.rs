@@ -1,22 +1,5 @@
 //! Colours. Each means a state, and nothing depends on colour alone.
 
-use highwater_protocol::NodeId;
-
-/// Number of broker colours; ids beyond start over, with another dash pattern.
-pub const SLOTS: u16 = 8;
-
-/// A number from 1 to 8 by a broker's id alone, for a program that gives brokers colours. Pictures
-/// give them none.
-pub fn slot(broker: NodeId) -> u16 {
-    (broker.0 + SLOTS - 1) % SLOTS + 1
-}
-
-/// Which dash pattern a broker's line has, 0 (solid) to 4: the second cue. The same colour comes
-/// with another one, and lines that lie upon each other show through each other's gaps.
-pub fn dash(broker: NodeId) -> u16 {
-    (broker.0 + 4) % 5
-}
-
 /// The colours of a theme, each with its name.
 pub(crate) fn colours(dark: bool) -> Vec<(&'static str, &'static str)> {
     let lines = include_str!("look/palette.txt").lines().filter(|line| !line.starts_with('#'));
@@ -68,11 +51,5 @@ mod tests {
                 }
             }
         }
-    }
-
-    #[test]
-    fn a_broker_keeps_its_colour() {
-        assert_eq!([1, 2, 8, 9, 0].map(|id| slot(NodeId(id))), [1, 2, 8, 1, 8]);
-        assert_ne!(dash(NodeId(1)), dash(NodeId(9)));
     }
 }

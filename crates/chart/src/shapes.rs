@@ -189,9 +189,6 @@ highwater_words::words! {
         Down = "m-4-3h8l-4 6z",
         /// A small disk: something that happened at a node.
         Dot = "m-2.5 0a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0z",
-        /// A disk that is large enough for a small cross on it.
-        Badge = "m-6.5 0a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0z",
-        SmallCross = "m-2.5-2.5l5 5m0-5l-5 5",
         /// A disk that is large enough for a digit.
         LargeDisk = "m-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0z",
     }
@@ -206,20 +203,13 @@ impl Glyph {
     pub fn is_open(self) -> bool {
         matches!(
             self,
-            Glyph::Cross
-                | Glyph::SmallCross
-                | Glyph::Pause
-                | Glyph::Cut
-                | Glyph::Link
-                | Glyph::Wave
-                | Glyph::Ring
+            Glyph::Cross | Glyph::Pause | Glyph::Cut | Glyph::Link | Glyph::Wave | Glyph::Ring
         )
     }
 }
 
 highwater_words::words! {
-    /// What an item means; [`svg`](crate::svg) decides how that looks. No picture has some of
-    /// these any more: they stay for programs that name them.
+    /// What an item means; [`svg`](crate::svg) decides how that looks.
     pub enum Class {
         Ground = "bg",
         Heading = "hd",
@@ -234,8 +224,6 @@ highwater_words::words! {
         FaultLine = "fl",
         ActionLine = "al",
         FaultGlyph = "fg",
-        MendGlyph = "mg",
-        ActionGlyph = "ag",
         FaultLabel = "ft",
         /// Label of another action.
         ActionLabel = "at",
@@ -286,15 +274,12 @@ highwater_words::words! {
         LeaderLogEnd = "lle",
         /// Of a follower.
         LogEnd = "leo",
-        LogEndDown = "leod",
         HighWatermark = "hwm",
         Position = "pos",
         /// Position of every second consumer.
         PositionOther = "pos2",
         /// Records in the leader's log and not committed.
         Uncommitted = "gap",
-        /// The ground of the strip of what is not committed.
-        Strip = "strp",
         Cut = "cut",
         CutLabel = "cutt",
         /// The plate on which a [`Class::CutLabel`] stands.
@@ -307,19 +292,14 @@ highwater_words::words! {
         AtRiskMark = "m-r",
         /// Time in which a client could not write or read.
         Outage = "out",
-        /// From the start of an outage to its end.
-        OutageLine = "outl",
         OutageMark = "m-o",
         /// On the plate of an outage, or of records at risk.
         WarningLabel = "t-mw",
         /// From a plate to what it is about.
         Stem = "stem",
-        /// From a line's end to its label.
-        Connector = "con",
         /// Name at a line's end.
         EndName = "en",
         EndNameStrong = "ens",
-        EndValue = "ev",
         Acknowledged = "ack",
         Refused = "ref",
         /// A bar that is longer than drawn.
@@ -333,24 +313,17 @@ highwater_words::words! {
         HeatPreferred = "h-p",
         HeatOther = "h-o",
         HeatNone = "h-n",
-        /// Number of the leader on its preferred replica's ground.
-        OnPreferred = "t-hp",
-        OnOther = "t-ho",
-        OnNone = "t-hn",
         /// A row of the overview; its note is the row's name.
         OverviewRow = "o-r",
         /// Beside the row of the partition that is shown.
         ChosenRow = "o-c",
         NoLeader = "o-n",
-        OnNoLeader = "t-x",
         Stalled = "o-s",
         ProducerWaits = "o-w",
         IsrReduced = "o-i",
         Healthy = "o-h",
         /// Where a row's partitions lost records.
         LossDisk = "o-l",
-        LossCross = "o-x",
-        RackFailure = "o-k",
         LeaderCount = "lc",
         /// Records acknowledged in all under a scheme.
         Total = "tot",
@@ -390,7 +363,6 @@ highwater_words::words! {
         /// Records that a group went past, at the instant that it did.
         Skipped = "g-skip",
         SkippedMark = "g-ms",
-        SkippedLabel = "t-gs",
         /// Records that a group processed again, for as long as that took.
         Repeated = "g-rep",
         RepeatedMark = "g-mr",
@@ -407,8 +379,6 @@ highwater_words::words! {
         GroupEndName = "t-ge",
         /// On a rebalance.
         GroupLabel = "t-gl",
-        /// On the band of a coordinator or a member.
-        OnGroupBand = "t-gb",
         /// Records that retention has deleted.
         Deleted = "g-del",
         LogStart = "g-ls",
@@ -420,11 +390,6 @@ highwater_words::words! {
         NoController = "c-off",
         /// A line of an earlier run.
         Ghost = "gho",
-        GhostLabel = "ghot",
-        /// Where the earlier run lost records.
-        GhostLoss = "ghol",
-        /// The instant from which the two runs differ.
-        Parting = "prt",
         /// The last stable offset.
         LastStable = "d-lso",
         /// Between the last stable offset and the high watermark.

@@ -1,7 +1,7 @@
-//! A sign for each action, for programs that draw a time line of their own.
+//! A sign for each action, for the page's time line.
 
 use crate::scale::TimeAxis;
-use crate::shapes::{Class, Glyph};
+use crate::shapes::Glyph;
 use highwater_protocol::Time;
 use highwater_sim::{Action, ActionKind, ActionTarget, History, Schedule};
 
@@ -20,20 +20,8 @@ enum Tone {
 pub struct ActionSign {
     pub x: f64,
     pub glyph: Glyph,
-    tone: Tone,
     /// When each action was carried out, and its place in the schedule.
     pub actions: Vec<(Time, u32)>,
-}
-
-impl ActionSign {
-    /// What it means: a fault, something that mends, or another action.
-    pub fn class(&self) -> Class {
-        match self.tone {
-            Tone::Death | Tone::Fault => Class::FaultGlyph,
-            Tone::Mend => Class::MendGlyph,
-            Tone::Order | Tone::Client => Class::ActionGlyph,
-        }
-    }
 }
 
 /// The signs of the actions carried out within the axis; those nearer than `apart` pixels are one.
@@ -49,15 +37,14 @@ pub fn action_signs(
             continue;
         }
         let Some(timed) = schedule.actions.get(*index as usize) else { continue };
-        let (tone, glyph) = look(&timed.action);
+        let (_, glyph) = look(&timed.action);
         let x = axis.x_of(*time);
         match signs.last_mut() {
             Some(last) if x - last.x < apart => {
                 last.glyph = if last.glyph == glyph { glyph } else { Glyph::Disk };
-                last.tone = last.tone.min(tone);
                 last.actions.push((*time, *index));
             }
-            _ => signs.push(ActionSign { x, glyph, tone, actions: vec![(*time, *index)] }),
+            _ => signs.push(ActionSign { x, glyph, actions: vec![(*time, *index)] }),
         }
     }
     signs

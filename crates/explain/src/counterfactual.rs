@@ -119,12 +119,6 @@ impl Advice {
         all.into_iter()
     }
 
-    /// The single change to recommend: the first that cures the harm, weakens no durability, loses
-    /// no other records and doesn't depend on this run's timing.
-    pub fn fix(&self) -> Option<&Trial> {
-        self.singles.iter().find(|trial| self.is_fixed_by(trial))
-    }
-
     fn is_fixed_by(&self, trial: &Trial) -> bool {
         trial.cures(self) && !trial.weakens_durability && trial.burden != Burden::Timing
     }

@@ -1,12 +1,10 @@
 //! The figures and the tone of a verdict's first line.
 
 use crate::message::figures::{count, rough_duration};
-use highwater_protocol::{Micros, Time};
+use highwater_protocol::Micros;
 use highwater_scenario::Lang;
-use highwater_sim::history::Interval;
 use highwater_sim::ledger::{Ledger, ProducerLedger};
-use highwater_sim::{Outcome, Run, Schedule};
-use std::cmp::Reverse;
+use highwater_sim::{Outcome, Schedule};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Totals {
@@ -61,44 +59,6 @@ impl Tone {
 
     pub fn is_harmful(self) -> bool {
         matches!(self, Tone::Fair | Tone::Bad)
-    }
-}
-
-/// The longest outage of any producer in all of its partitions.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Waits {
-    /// The producer, if there are several.
-    pub of: Option<String>,
-    pub longest: Interval,
-    pub times: usize,
-}
-
-impl Waits {
-    /// Those of the producer that waited longest; `None` if nobody did for long.
-    pub fn of(run: &Run) -> Option<Waits> {
-        let specs = &run.schedule().producers;
-        let length = |(from, to): &Interval| (to.since(*from), Reverse(*from));
-        let waits = run.ledger().producers.into_iter().zip(specs).filter_map(|(own, spec)| {
-            let longest = own.outages.whole.iter().copied().max_by_key(length)?;
-            let of = (specs.len() > 1).then(|| spec.name.clone());
-            Some(Waits { of, longest, times: own.outages.whole.len() })
-        });
-        waits.max_by_key(|waits| length(&waits.longest))
-    }
-
-    pub fn clause(&self, lang: Lang) -> String {
-        let words = highwater_words::texts(lang);
-        let texts = &words.verdict;
-        let (from, to) = self.longest;
-        let rough = |time: Time| rough_duration(Micros(time.0));
-        let clause = match self.times {
-            1 => texts.no_acks(&rough(from), &rough(to)),
-            times => texts.no_acks_often(&rough_duration(to.since(from)), &count(times)),
-        };
-        match &self.of {
-            Some(name) => words.why.producer(name) + words.page.colon + &clause,
-            None => clause,
-        }
     }
 }
 

@@ -6,7 +6,7 @@ use crate::causes::{Causes, Inquiry, Kind};
 use crate::message::figures::list;
 use crate::message::story::{Story, StoryWriter};
 use crate::message::{Sentences, headline, join};
-use crate::why::{self, Explanation, What, Why};
+use crate::why::{self, What, Why};
 use highwater_protocol::FactId;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Lang, Plan, Subject, expect};
@@ -160,22 +160,12 @@ impl<'a> Verdict<'a> {
         self.in_short().into_iter().chain(remarks.into_iter().map(|own| own.text)).collect()
     }
 
-    /// Those two lines for skipped records, whatever else happened; `None` if no group skipped any.
-    pub fn skips_in_short(&self) -> Option<Vec<String>> {
-        self.harm_in_short(&[Kind::Skipped])
-    }
-
     /// The same for the worst of some kinds of harm.
     pub fn harm_in_short(&self, kinds: &[Kind]) -> Option<Vec<String>> {
         let mut all = self.assessment.conclusions.iter();
         let statement = all.find(|own| own.kind().is_some_and(|kind| kinds.contains(&kind)))?;
         let first = statement.sentence(self.sentences.lang());
         Some([first].into_iter().chain(self.writer().reason_for(statement.kind()?)).collect())
-    }
-
-    /// Why the worst happened, and all that went the same way.
-    pub fn explanation(&self) -> Option<Explanation> {
-        self.worst().map(|worst| self.why().group(worst).explanation)
     }
 
     /// The harm that the headline is about, if there is any.

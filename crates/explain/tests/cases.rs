@@ -19,7 +19,7 @@
 
 use expect_test::expect_file;
 use highwater_explain::Assessment;
-use highwater_explain::headline::{Late, Waits};
+use highwater_explain::headline::Late;
 use highwater_explain::message::facts::FactWriter;
 use highwater_explain::message::{Names, Sentences, rolling};
 use highwater_explain::why::{Subject, What, Why};
@@ -130,7 +130,6 @@ fn answer(run: &Run, question: &str) -> Vec<String> {
         "restarts" => rolling::lines(&Rolling::of(run, &run.ledger()), &Names::new(run, lang)),
         "verdict" => vec![Assessment::of(run, &run.ledger()).first_line(lang)],
         "causes" => Verdict::new(run, lang).lines(),
-        "waits" => Waits::of(run).iter().map(|waits| waits.clause(lang)).collect(),
         "latency" => Late::of(&run.ledger()).iter().map(|late| late.clause(lang)).collect(),
         "facts" => facts(run, rest),
         "replica" => replica(run, rest),
@@ -176,7 +175,7 @@ fn answer(run: &Run, question: &str) -> Vec<String> {
             let (why, sentences) = (Why::new(run), Sentences::new(run, lang));
             let subjects = why.subjects().iter().filter(|subject| kind(&subject.what) == wanted);
             let subjects = subjects.filter(|subject| !why.is_grouped_with_earlier(subject));
-            let lines = |subject| sentences.group(&why.group(subject)).join("\n  ");
+            let lines = |subject| sentences.diagnosed(&why, &why.group(subject)).join("\n  ");
             subjects.map(lines).collect()
         }
     }

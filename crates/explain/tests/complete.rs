@@ -2,7 +2,7 @@
 
 use crate::common::finished;
 use highwater_explain::Why;
-use highwater_explain::why::{Because, FaultKind, Point, What};
+use highwater_explain::why::{Because, FaultKind, What};
 use highwater_protocol::Event;
 use highwater_scenario::presets;
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, ClientVerb};
@@ -107,10 +107,7 @@ fn no_effect_begins_before_its_cause() {
         for subject in why.subjects().iter().filter(|subject| held(&subject.what)) {
             let gist = why.explain(subject).gist;
             let first = gist.earlier.as_deref().unwrap_or(&gist);
-            let began = match first.point {
-                Point::NoLeader { since, .. } => Some(since),
-                _ => first.faults.first().map(|fault| fault.time),
-            };
+            let began = first.faults.first().map(|fault| fault.time);
             assert!(
                 began.is_none_or(|began| began <= subject.time),
                 "{name}: {subject:?} {first:?}"

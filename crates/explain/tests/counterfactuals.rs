@@ -35,7 +35,7 @@ impl Advised {
         let writer = self.writer(lang);
         let mut output = String::new();
         for advice in &self.advice {
-            for (i, line) in writer.advice(advice).iter().enumerate() {
+            for (i, line) in writer.advice_for(advice, 0).iter().enumerate() {
                 output += &format!("{}{line}\n", if i == 0 { "" } else { "  " });
             }
         }
@@ -68,7 +68,7 @@ fn weaker_durability_is_never_free() {
             let texts = highwater_words::texts(lang).advice;
             let writer = advised.writer(lang);
             for advice in &advised.advice {
-                let output = writer.advice(advice);
+                let output = writer.advice_for(advice, 0);
                 let listed = output.iter().filter(|line| !is_remark(line, advice, texts));
                 let marked: Vec<bool> = listed.map(|line| line.starts_with('⚠')).skip(1).collect();
                 let singles = &marked[..advice.singles.len()];
@@ -88,7 +88,6 @@ fn weaker_durability_is_never_free() {
                     assert_eq!(trial.weakens_durability, is_weaker, "{words}");
                     weaker += usize::from(is_weaker);
                 }
-                assert!(advice.fix().is_none_or(|fix| !fix.weakens_durability));
             }
         }
     }
@@ -116,25 +115,21 @@ fn is_weaker(change: &Change, script: &str) -> bool {
     }
 }
 
-/// A change is named with what it had for effect, whatever the harm and the change.
+/// A change has a label, whatever the harm and the change.
 #[test]
-fn effects_of_changes() {
+fn labels_of_changes() {
     let mut output = String::new();
     for (_, script) in cases() {
         let advised = advised(script);
         for advice in &advised.advice {
             for trial in advice.remedies() {
-                let after = trial.figures.as_ref().expect("it came to its end");
                 for (lang, _) in Lang::ALL {
-                    let writer = advised.writer(lang);
-                    let figures = (&advice.before, after);
-                    let effect = writer.effect(&trial.changes, advice.harm, figures);
-                    output += &format!("{} | {effect}\n", writer.label(&trial.changes));
+                    output += &format!("{}\n", advised.writer(lang).label(&trial.changes));
                 }
             }
         }
     }
-    expect_file!["golden/effects.txt"].assert_eq(&output);
+    expect_file!["golden/labels.txt"].assert_eq(&output);
 }
 
 /// The cases of `golden/advice-cases.txt`: what each shows, and its script, before the advice.

@@ -5,6 +5,7 @@ use expect_test::expect_file;
 use highwater_explain::Why;
 use highwater_explain::message::Sentences;
 use highwater_explain::message::figures::short_instant;
+use highwater_explain::why::Group;
 use highwater_scenario::{Lang, presets};
 use highwater_sim::Run;
 use std::fmt::Write as _;
@@ -14,9 +15,10 @@ fn output(run: &Run, lang: Lang) -> String {
     let (why, sentences) = (Why::new(run), Sentences::new(run, lang));
     let mut out = String::new();
     for subject in why.subjects() {
-        let explanation = why.explain(subject);
+        let group = Group { explanation: why.explain(subject), values: Vec::new() };
+        let explanation = &group.explanation;
         let _ = write!(out, "{}  ", short_instant(subject.time));
-        let _ = writeln!(out, "{}", sentences.explanation(&explanation).join("\n    "));
+        let _ = writeln!(out, "{}", sentences.diagnosed(&why, &group).join("\n    "));
         let rules = explanation.rules().join(" ");
         let pages: Vec<String> =
             explanation.references().iter().map(|reference| reference.title()).collect();

@@ -13,8 +13,8 @@ pub mod sandbox;
 pub use check::{check, play};
 pub use choices::{Bet, bets};
 pub use goal::Goal;
+pub use markdown::LESSON_MAX;
 pub use markdown::Markdown;
-pub use markdown::{LESSON_MAX, parse};
 pub use problem::{Fault, Problem};
 
 use highwater_protocol::Time;

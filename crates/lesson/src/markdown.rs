@@ -11,14 +11,6 @@ pub const LESSON_MAX: usize = 4_000_000;
 /// What begins and ends a block of code.
 pub const FENCES: [&str; 2] = ["```", "~~~"];
 
-/// Reads a lesson.
-///
-/// # Errors
-/// If it isn't written as lessons are: every fault, with its line.
-pub fn parse(text: &str) -> Result<Lesson, Vec<Fault>> {
-    Markdown::parse(text).lesson()
-}
-
 /// A parsed text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]

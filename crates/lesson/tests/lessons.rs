@@ -3,7 +3,7 @@
 
 mod sandbox;
 
-use highwater_lesson::{Lesson, check, parse};
+use highwater_lesson::{Lesson, Markdown, check};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -28,7 +28,9 @@ fn documents(folder: &str, count: usize) -> Vec<Vec<PathBuf>> {
 }
 
 fn played(text: &str, name: &Path) -> Lesson {
-    let lesson = parse(text).unwrap_or_else(|faults| panic!("{}: {faults:#?}", name.display()));
+    let lesson = Markdown::parse(text)
+        .lesson()
+        .unwrap_or_else(|faults| panic!("{}: {faults:#?}", name.display()));
     let faults = check(&lesson);
     assert!(faults.is_empty(), "{}: {faults:#?}", name.display());
     lesson
@@ -91,7 +93,7 @@ fn stories_are_told_on_the_examples() {
 fn failures_stay_where_there_are_some() {
     let step = |number: usize| {
         let path = &documents("lessons", 1)[number][0];
-        parse(&read(path)).expect("it is a lesson").steps.swap_remove(1)
+        Markdown::parse(&read(path)).lesson().expect("it is a lesson").steps.swap_remove(1)
     };
     assert_eq!(step(0).keeps_failures("run 9s"), None);
     let with_crash = step(1);
@@ -101,7 +103,8 @@ fn failures_stay_where_there_are_some() {
 
 #[test]
 fn a_goal_says_that_copies_in_the_output_count_once() {
-    let lesson = parse(&read(&documents("lessons", 1)[16][0])).expect("it is a lesson");
+    let lesson =
+        Markdown::parse(&read(&documents("lessons", 1)[16][0])).lesson().expect("it is a lesson");
     let goals = lesson.steps[1].goals(highwater_scenario::Lang::En);
     assert_eq!(goals[0].sentence, "Exactly 200 different records in the output");
 }

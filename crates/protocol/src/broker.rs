@@ -305,10 +305,6 @@ impl Broker {
         self.known.id
     }
 
-    pub fn state(&self) -> BrokerState {
-        self.lifecycle.state
-    }
-
     pub fn image(&self) -> &Rc<MetadataImage> {
         &self.known.image
     }

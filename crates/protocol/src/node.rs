@@ -9,7 +9,6 @@ use crate::message::Envelope;
 use crate::producer::Producer;
 use crate::program::StandIn;
 use crate::time::Time;
-use crate::types::NodeId;
 use crate::zookeeper::ZooKeeper;
 
 #[derive(Clone, Debug)]
@@ -50,15 +49,6 @@ impl Node {
             Node::Consumer(node) => node.next_timeout(),
             Node::Admin(node) => node.next_timeout(),
             Node::Program(_) => Time::NEVER,
-        }
-    }
-
-    /// The brokers that a producer or consumer can ask for metadata (R2.43).
-    pub fn known_brokers(&self) -> Option<Vec<NodeId>> {
-        match self {
-            Node::Producer(node) => Some(node.network.known_brokers()),
-            Node::Consumer(node) => Some(node.network.known_brokers()),
-            _ => None,
         }
     }
 

@@ -67,10 +67,6 @@ impl<T> Slab<T> {
         self.items.len() - self.free.len()
     }
 
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
-    }
-
     pub fn iter(&self) -> impl Iterator<Item = (Slot, &T)> {
         let items = self.items.iter().enumerate();
         items.filter_map(|(slot, item)| Some((slot as Slot, Option::as_ref(item)?)))

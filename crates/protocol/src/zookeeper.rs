@@ -91,10 +91,6 @@ impl ZooKeeper {
         zookeeper
     }
 
-    pub fn id(&self) -> NodeId {
-        self.id
-    }
-
     /// What it holds: states of partitions, settings, brokers. Those without a node are fenced.
     pub fn image(&self) -> &MetadataImage {
         &self.image

@@ -8,11 +8,6 @@ use highwater_scenario::Lang;
 use highwater_sim::{Fact, Run};
 
 impl FactReport {
-    /// The fact with this number, recorded or not; `None` if the run has fewer facts.
-    pub fn new(run: &Run, id: FactId) -> Option<FactReport> {
-        Some(FactReport::told(&writer(run, Lang::En), id, &run.fact(id)?))
-    }
-
     /// Every fact from `from` to `to`, both included, up to where the run is.
     pub fn between(run: &Run, from: Time, to: Time) -> Vec<FactReport> {
         let writer = writer(run, Lang::En);

@@ -17,7 +17,7 @@ pub use settings::set_throttles;
 pub use settings::{
     add_broker, add_rack, add_replica, drop_unclean_elections, restart_in_sync, set_controllers,
     set_end, set_feature, set_on, set_on_cluster, set_on_consumer, set_on_producer, set_on_topic,
-    set_replica_lag, unset_on_producer,
+    set_replica_lag,
 };
 pub use timing::set_every;
 pub use timing::{set_length, set_time, set_verb};

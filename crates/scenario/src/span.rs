@@ -67,12 +67,6 @@ pub struct Position {
 }
 
 impl Position {
-    /// The position of a byte offset. An offset past the end or within a character counts as the
-    /// next place before it.
-    pub fn of(text: &str, offset: usize) -> Position {
-        Position { line: 1, column: 1 }.after(&text[..floor_char_boundary(text, offset)])
-    }
-
     pub(crate) fn after(self, text: &str) -> Position {
         let lines = text::lines(text).filter(|line| !line.end.is_empty()).count() as u32;
         let last = text.rsplit(text::ends_line).next().unwrap_or_default();

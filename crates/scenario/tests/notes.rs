@@ -19,6 +19,7 @@ fn with_note(text: &str, seconds: u64, words: &str) -> String {
     notes::set(text, &plan(text), Time(seconds * 1_000_000), words)
 }
 
+/// A `note` line in a script never changes the run.
 #[test]
 fn notes_change_no_plan() {
     let without_end = SCRIPT.replace("run 20s\n", "");

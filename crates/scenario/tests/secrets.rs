@@ -326,6 +326,9 @@ const SETTINGS: &str = "( (ssl\\.key\\.password|sasl\\.jaas\\.config|client\\.id
     | ?acks=all| linger\\.ms=7| # password=a ){1,3}";
 
 proptest! {
+    /// Hiding secrets never changes a run. They are hidden only in text that is stored, quoted or
+    /// put into a link, and only if they are certainly secrets.
+    ///
     /// A run is a function of its schedule.
     #[test]
     fn masking_changes_no_run(

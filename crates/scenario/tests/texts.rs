@@ -143,7 +143,6 @@ fn edited(input: &str, what: &str) -> String {
             edit::set_verb(input, line(number), ProcessVerb::from_word(verb).expect("a verb"))
         }
         ["set_on_producer", name, key, value] => edit::set_on_producer(input, name, key, value),
-        ["unset_on_producer", name, key] => edit::unset_on_producer(input, name, key),
         ["set_on_topic", name, key, value] => edit::set_on_topic(input, name, key, value),
         ["add_replica", name, factor] => {
             edit::add_replica(input, name, &[1, 2, 3], factor.parse().expect("a number"))

@@ -34,6 +34,7 @@ fn earlier_scripts_run_as_they_did() {
     assert_eq!(examples::all_earlier().map(line).collect::<String>(), examples::HASHES);
 }
 
+/// A run is the same however much of it is recorded, and however often the computation pauses.
 #[test]
 fn neither_recording_nor_slices_change_a_run() {
     let today = presets::all().iter().map(|preset| (preset.id, preset.script()));

@@ -50,7 +50,6 @@ pub use run::{BYTES_MAX, EVENTS_MAX, Limit, Progress, Run, Step};
 pub use schedule::{Action, ActionKind, ActionTarget, Schedule};
 pub use series::Series;
 pub use trace::{Fact, Trace, TraceEvent, WorldEvent};
-pub use travel::Moment;
 pub use view::ClusterView;
 pub use world::connections::Direction;
 pub use world::log_dirs::log_dir_of;

@@ -35,6 +35,8 @@ fn for_seeds(test: fn(u64, Dice)) {
     assert!(failed.is_empty(), "these seeds fail: {failed:?}");
 }
 
+/// No request from a client, however damaged, ends a run. A run with a real program can be repeated
+/// exactly from its journal, by the same version. Trials never use a journal.
 #[test]
 fn damaged_requests_never_end_the_run() {
     for_seeds(|seed, mut dice| {

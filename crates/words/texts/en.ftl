@@ -453,7 +453,6 @@ page-leaders-per-broker =
     }
 page-producer-name = producer
 page-produced = produced
-page-position = position
 page-recovering = recovering from an unclean election
 
 ## Page: faults
@@ -1437,23 +1436,6 @@ why-recovered-process = { $node } was started again at { $time }.
 why-recovered-disk = The disk of { $node } was as fast as usual again at { $time }.
 # $node, $time
 why-recovered-pace = { $node } was as fast as usual again at { $time }.
-why-held-by = The high watermark can't advance past the slowest ISR member that the leader knows of: { $replicas }.
-# $replica, $offset
-why-held-member = { $replica } had only reached offset { $offset }
-why-unheard-of = { $replica } had more, but the leader did not know: it advances the high watermark by the fetch requests that reach it.
-# $replica, $leader, $epoch
-why-not-fetched-yet = { $replica } is in the ISR, and had not fetched from { $leader } in leader epoch { $epoch } yet. Until every member has, the high watermark can't advance.
-# $replica, $leader, $time, $limit, $offset
-why-outsider-holds = { $replica } was not in the ISR, but had caught up with { $leader } at { $time }, less than replica.lag.time.max.ms ({ $limit }) before. It could join at any moment, so the leader waited for it too. As far as { $leader } knew, it had only reached offset { $offset }.
-# $replica, $time, $limit
-why-fenced-member = { $replica } had already been fenced at { $time }, so only its leader can remove it from the ISR, once it has lagged for replica.lag.time.max.ms ({ $limit }).
-# $isr, $minimum
-why-below-min-isr = The ISR was { $isr }, fewer than min.insync.replicas ({ $minimum }). Then the high watermark can't advance.
-why-others-waited = Writes to other partitions that { $leader } leads waited too, because a broker handles one request per connection at a time.
-# $partition, $leader
-why-queued-behind = A write to { $partition } couldn't be committed. Later writes waited behind it, because { $leader } handles one request per connection at a time.
-# $isr, $time
-why-moved-on-with-isr = The high watermark advanced when the ISR became { $isr } at { $time }.
 # $replica, $leader, $offset, $epoch, $end
 why-diverged = { $replica } asked { $leader } for records from its own offset { $offset } on. In the log of { $leader }, leader epoch { $epoch } ends at { $end }, so { $replica } truncated what it had beyond that.
 # $replica, $leader, $high-watermark, $end
@@ -1474,32 +1456,13 @@ why-wrote-alone = What lies beyond offset { $offset } was written by { $replica 
 why-had-once = { $leader } had a copy, but lost everything from offset { $offset } on at { $time }.
 # $replica, $value, $setting
 why-unflushed = { $replica } doesn't wait for its disk before it acknowledges ({ $setting } is { $value }), so records that were only in memory are lost.
-# $leader, $isr, $minimum
-why-isr-too-small = { $leader } refuses acks=all while the ISR is smaller than min.insync.replicas ({ $minimum }): it was { $isr }.
 # $isr, $time
 why-isr-since = The ISR became { $isr } at { $time }.
 why-no-leader = From { $time } on, no replica could become leader.
 # $time, $end
 why-no-leader-until = From { $time } to { $end }, no replica could become leader.
 # $leader, $time
-why-leader-gone = Meanwhile the controller kept { $leader } as leader.
-# $leader, $time
-why-leader-gone-until = The controller kept { $leader } as leader until { $time }.
-# $broker, $length, $key
-why-session-not-over = When the run ended, the session of { $broker } had not expired yet. That takes { $length } without a heartbeat ({ $key }).
-why-not-leading = { $broker } received the request, but was not the leader.
-# $leader, $time
 why-leader-moved = { $leader } became leader at { $time }.
-why-connection-lost = The connection to { $broker } was lost.
-# $client, $brokers
-why-knew-only = { $client } knew only { $brokers }, so it had no running broker to ask for the leader. A client returns to its bootstrap brokers only with metadata.recovery.strategy=rebootstrap (since 3.8).
-# $broker, $timeout
-why-unanswered = { $broker } did not respond within request.timeout.ms ({ $timeout }).
-# $broker, $timeout
-why-unanswered-in-time = { $broker } did not respond in time.
-# $leader, $offset
-why-not-committed-in-time = { $leader } has the batch, at offset { $offset }, but the high watermark did not reach its end in time. It may still be committed.
-why-sequence-gap = { $leader } doesn't have the producer's earlier batches, so this one would leave a gap in the sequence. The producer starts again with another producer epoch.
 # $producer, $timeout
 why-delivery-timeout = { $producer } gives up on records after delivery.timeout.ms ({ $timeout }), whatever the state of its attempts.
 # $producer, $timeout
@@ -1510,8 +1473,6 @@ why-send-blocked = { $producer } had no metadata or no free buffer for the recor
 why-no-retry = { $error } is not retriable, so { $producer } gave up.
 # $producer, $error
 why-no-retry-setting = { $producer } does not retry: retries is 0.
-# $high-watermark, $time
-why-high-watermark-stood = The high watermark was stuck at { $high-watermark } from { $time }.
 # $position, $end
 why-cut-below-position = The consumer had read up to offset { $position }, but the log of the new leader ended at { $end }. What it had read beyond that is gone.
 why-out-of-range = The leader has no such offset.
@@ -1530,7 +1491,6 @@ why-appended-by =
     }
 # $leader, $time
 why-deposed = Another broker had become leader at { $time }, and { $leader } did not know it.
-why-leader-starting = { $leader } was the leader, but still starting: it serves no requests until the controller has taken it back.
 # $acks, $when, $isr
 why-acknowledged-by = Acknowledged { $when }, with acks={ $acks }; the ISR was { $isr }.
 # $acks, $when, $isr
@@ -1560,21 +1520,12 @@ why-only-isr-members = Before 4.0 only ISR members can become leader, even if ot
 why-cut-at = { $replica } truncated its copy at { $time } to match the new leader's log.
 why-still-at = { $replica } still has a copy, but can't become leader with it unless something else fails.
 why-diverged-copy = { $replica } still has a copy, at offsets where the leader has other records. If it becomes leader, those are lost instead.
-why-not-appended-yet = { $count } of them had not reached the leader's log when the run ended.
 why-never-appended = No log ever had it. With acks=0, { $producer } doesn't wait for a response and counts every record as acknowledged once it is sent.
 why-appended-twice = The same records were appended more than once: { $times }.
 # $time, $offset
 why-appended-once-more = offset { $offset } at { $time }
 why-not-idempotent = enable.idempotence is false for { $producer }, so the broker could not recognise the duplicate.
 why-no-idempotence = Before 0.11 a broker can't recognise that { $producer } has sent a batch before.
-# $before, $after
-why-waited = The slowest record took { $before } to reach the leader's log, and { $after } more to be acknowledged.
-# $producer, $count, $error
-why-tried-again =
-    { $count ->
-        [one] { $producer } retried { $count } batch: { $error }.
-       *[other] { $producer } retried { $count } batches: { $error }.
-    }
 why-asked = The administrator asked for it.
 # $time, $partition, $replicas
 why-move-asked = At { $time } the administrator asked to move { $partition } to replicas { $replicas }.
@@ -1583,8 +1534,6 @@ why-log-deleted = { $replica } deleted its log at { $time }, because a reassignm
 why-removed-in-elr = Kafka kept { $replicas } among the eligible leader replicas (ELR), although a removed replica has no records.
 # $minimum, $time
 why-minimum-raised = The administrator raised min.insync.replicas to { $minimum } at { $time }.
-# $minimum, $time
-why-minimum-lowered = The minimum was lowered to { $minimum } at { $time }, but that alone commits nothing: waiting records need another write to reach the leader, such as a retry.
 why-elr-cleared = The administrator set min.insync.replicas. That always empties the ELR, because records may then be committed without its members.
 why-old-minimum = When { $leader } committed the records, it still used the old minimum.
 why-reassignment-complete = With { $replicas } in the ISR the reassignment is complete.
@@ -1592,8 +1541,6 @@ why-refused-because = The controller's state was newer than the proposal, or a m
 why-accepted-with-new-leader = That is no failure: the controller accepted the ISR, completed the reassignment and elected another leader.
 why-newer-in-zookeeper = Before 2.7 a leader writes the ISR to ZooKeeper itself. The state there was newer than the one that { $leader } knew, so the write failed.
 why-election-follows = The controller first removed the leader from the ISR, which left { $isr }. Electing the next leader is a second step.
-# $acks, $isr
-why-too-few-for-acks = acks={ $acks } waits for { $acks } replicas, but the ISR was { $isr }.
 # $replica, $leader
 why-ahead-of-leader = The log of { $replica } was longer than that of its leader, { $leader }. From 0.8.2 to 2.0.0 such a follower stops itself rather than truncate, unless unclean.leader.election.enable is true.
 why-needs-log-dir = { $broker } can't run without the log directory that has failed.
@@ -1605,8 +1552,6 @@ why-logs-recovered = After an unclean stop, { $broker } first had to recover { $
 why-throttled = A throttle of { $rate }/s held { $broker } back.
 why-difference-unnoticed = Before 0.11 (KIP-101) a follower truncates its log by offsets alone, so it doesn't notice that the leader has other records there.
 why-difference-unnoticed-by-epochs = A follower truncates its log by leader epochs, and these did not show the difference.
-# $position, $high-watermark
-why-unread = The consumer stayed at offset { $position }, and the high watermark had reached { $high-watermark }.
 why-position-kept = The consumer went on from offset { $position }, and never read the records that the new leader had written below that.
 # $start, $time, $key, $value
 why-retention = Retention deleted the records below offset { $start } at { $time }: { $key } is { $value }.
@@ -2009,29 +1954,6 @@ gist-leader-unflushed =
         [one] { $leader }, which became leader at { $time }, had not yet flushed it to disk
        *[other] { $leader }, which became leader at { $time }, had not yet flushed them to disk
     }
-# $replicas, $minimum, $count
-gist-too-few =
-    { $count ->
-        [one] only { $replicas } was in sync, and min.insync.replicas is { $minimum }
-       *[other] only { $replicas } were in sync, and min.insync.replicas is { $minimum }
-    }
-# $replicas, $minimum, $count, $partition
-gist-too-few-in =
-    { $count ->
-        [one] only { $replicas } was in sync in { $partition }, and min.insync.replicas is { $minimum }
-       *[other] only { $replicas } were in sync in { $partition }, and min.insync.replicas is { $minimum }
-    }
-gist-none-in-sync = no replica was in sync
-# $partition, $time
-gist-no-leader = { $partition } had no working leader from { $time }
-# $partition, $time, $end
-gist-no-leader-until = { $partition } had no working leader from { $time } to { $end }
-# $replicas, $acks, $count
-gist-too-few-for-acks =
-    { $count ->
-        [one] only { $replicas } was in sync, and acks={ $acks } waits for { $acks } replicas
-       *[other] only { $replicas } were in sync, and acks={ $acks } waits for { $acks } replicas
-    }
 # $holders, $lacking, $count
 gist-depends-on-election =
     { $count ->
@@ -2054,16 +1976,6 @@ gist-no-controller = no leader could be elected and no ISR changed
 # $count, $all
 gist-no-majority = the controllers lost their majority ({ $count } of { $all } left) and could not elect a leader or change an ISR
 gist-no-active-controller = no controller had a majority to elect a leader or change an ISR
-gist-cut-off = { $client } could not reach the leader
-# $broker, $timeout, $count
-gist-unanswered = the producer waited { $timeout } for a response from { $broker } (request.timeout.ms)
-# $broker, $timeout, $count
-gist-fetch-unanswered = the consumer waited { $timeout } for a response from { $broker } (its request.timeout.ms)
-# $broker, $timeout, $count
-gist-waited-for-response = the producer waited { $timeout } for a response from { $broker }
-gist-leader-gone = there was no working leader until the run ended
-gist-leader-gone-until = there was no working leader until { $time }
-gist-waited-for = records could only be committed once { $replicas } had caught up or left the ISR
 # $leader, $time
 gist-leader-moved = { $leader } became leader at { $time }
 gist-first-eligible = { $leader } was the next eligible replica
@@ -2105,29 +2017,11 @@ gist-sent-again-unnoticed =
         [one] { $producer } sent it again, which brokers can't notice without idempotence
        *[other] { $producer } sent them again, which brokers can't notice without idempotence
     }
-# $leader
-gist-acknowledged-unasked = { $leader } was the leader. With acks=0 the producer doesn't wait for a response.
-# $leader, $count
-gist-acknowledged-alone =
-    { $count ->
-        [one] { $leader } was the leader. With acks=1 it acknowledged it without waiting for its followers.
-       *[other] { $leader } was the leader. With acks=1 it acknowledged them without waiting for its followers.
-    }
-# $leader, $isr
-gist-acknowledged-by-isr = { $leader } was the leader. With acks=all it waited only for the ISR, which was { $isr }.
 
 ## Causes that trials have confirmed
 
 # $time, $end, $cause
 cause-from-to = From { $time } to { $end }: { $cause }
-# $time, $cause
-cause-around = Around { $time }: { $cause }
-# $count, $lines
-cause-rest =
-    { $count ->
-        [one] The rest needs { $count } more fault{ $lines }.
-       *[other] The rest needs { $count } more faults{ $lines }.
-    }
 cause-in-brackets = { " " }({ $lines })
 # $lines, $count
 cause-lines =
@@ -2138,25 +2032,7 @@ cause-lines =
 # $first, $second
 cause-either = Either was enough: { $first }, or { $second }.
 cause-any = Any one of these was enough: { $ways }.
-# $time, $action
-cause-request = at { $time } the administrator ran `{ $action }`
-# $time, $action
-cause-action = at { $time } the script had `{ $action }`
-# $setting, $value
-cause-setting = { $setting } is a cause: with { $value }, this doesn't happen.
-# $first, $second
-cause-values = { $first } or { $second }
-cause-session = { $setting } is a cause: the group waits that long for a silent member.
-cause-links = The script's `link` lines are a cause: without them, this doesn't happen.
-# $group, $capacity, $rate
-cause-too-slow = Group { $group } can handle { $capacity } records a second, while { $rate } are written.
 cause-no-fault = It happens without the script's faults too.
-# $replicas, $isr, $count
-cause-out-of-sync =
-    { $count ->
-        [one] { $replicas } was running, but could not become leader: the ISR was { $isr }.
-       *[other] { $replicas } were running, but could not become leader: the ISR was { $isr }.
-    }
 # $count, $seeds
 cause-chance = It depends on chance: it happens with { $count } of { $seeds } seeds.
 # $seeds, $least, $most
@@ -2170,8 +2046,6 @@ cause-untried =
 cause-unproved = The causes may be incomplete: the run is too long to try whether these faults alone are enough.
 cause-settings-untried = The run is too long to try other seeds.
 cause-pending = Running the script without each fault, to find the causes…
-cause-ended = It ended at { $time }.
-cause-tried = Each fault that is named was checked by running the script without it.
 cause-bystanders = The harm is no smaller without { $lines }.
 cause-see-all = Every event: { $command }
 cause-mark-needed = cause
@@ -2321,14 +2195,12 @@ advice-at-no-price = { " " }No trade-off in this run.
 advice-weaker = { " " }Weaker durability: a later failure can lose records.
 advice-copies-cost = { " " }Another copy of each record needs more disk space and network traffic.
 advice-machines-cost = { " " }It takes more machines.
-advice-timing = { " " }Whether it helps depends on how long a failure lasts.
 advice-session-cost = { " " }Shorter pauses then count as failures, and get a broker fenced.
 advice-member-session-cost = { " " }Shorter pauses of a member then start a rebalance.
 advice-lag-cost = { " " }Shorter delays then take a follower out of the ISR.
 advice-request-cost = { " " }Requests that are only slow then time out too.
 advice-retention-cost = { " " }Logs then need more disk space, and a lag can grow unnoticed.
 advice-patience-cost = { " " }The application then hears of a failure later.
-advice-upgrade = Kafka { $release }
 advice-upgrade-cost = { " " }It takes an upgrade of brokers and clients, which changes defaults too.
 advice-downgrade-cost = { " " }That release lacks later fixes, and a cluster can't always go back to it.
 advice-third-site = move controller { $controller } to a third site
@@ -2375,9 +2247,6 @@ advice-safe = The same search with it: nothing found in { $count } schedules wit
 advice-not-safe = Not enough: other failures still lose records, found after { $count } schedules with up to { $faults }.
 advice-none-safe = None of these changes prevents every loss that the search finds.
 advice-nothing = Nothing to prevent: no record was lost, duplicated or refused, and neither a client nor a leader was out for more than 1 s.
-# $changes, $effects
-advice-effect = With { $changes }, { $effects }.
-advice-effect-change = this change
 # Between two settings
 advice-effect-also = { " " }and{ " " }
 advice-list = ,{ " " }
@@ -2427,8 +2296,6 @@ advice-offsets-replicas = give __consumer_offsets { $factor } replicas
 # $schedules, $faults
 advice-still-skips = Not enough: other failures still make a group skip records, found after { $schedules } schedules with up to { $faults }.
 advice-also = { " " }Also: { $changes }.
-# $change, $changes
-advice-result = With { $change }: { $changes }.
 advice-leave-out = leave out `{ $line }`
 # $broker, $time
 advice-stop-blocking = stop broker { $broker } at { $time }, so that it leaves the ISR
@@ -2597,7 +2464,6 @@ verdict-for-the-rest = for { $length }, from { $from } to the end of the run
 verdict-for-often = for { $length } of { $run }, in { $count } outages
 verdict-for-up-to = for up to { $length }
 verdict-for-up-to-in-all = for up to { $length } in all
-verdict-longest = The longest outage: { $cause }
 # $outage, $count
 verdict-more-producers =
     { $count ->
@@ -2658,10 +2524,6 @@ verdict-minimum-too-high = a partition has fewer replicas than min.insync.replic
 verdict-run-on = To see how it ends, run on with { $lines }.
 verdict-repair-and-run-on = To repair it and run on, write { $lines }.
 verdict-repair-at-a-risk = To repair everything at once and run on, write { $lines }. That can lose the records that are at risk.
-# $from, $to
-verdict-no-acks = no write succeeded from { $from } to { $to }
-# $longest, $times
-verdict-no-acks-often = writes stopped { $times } times, for up to { $longest }
 # $count, $longest
 verdict-late =
     { $count ->
@@ -2904,37 +2766,14 @@ account-behind-in =
 
 # $node, $library
 account-client = { $node } ({ $library })
-# $factor, $count
-account-no-offsets-topic =
-    { $count ->
-        [one] offsets.topic.replication.factor is { $factor }, and there is only { $count } broker. So Kafka doesn't create __consumer_offsets, and no group has a coordinator.
-       *[other] offsets.topic.replication.factor is { $factor }, and there are only { $count } brokers. So Kafka doesn't create __consumer_offsets, and no group has a coordinator.
-    }
-# $partition, $since
-account-no-coordinator = The group had no coordinator from { $since } on: { $partition }, which stores its offsets, had no working leader.
-# $partition, $since, $until
-account-no-coordinator-until = The group had no coordinator from { $since } to { $until }: { $partition }, which stores its offsets, had no working leader.
-account-one-replica = That partition has only one replica.
-# $partition, $count, $minimum
-account-too-few-to-commit =
-    { $count ->
-        [one] { $partition }, which stores the group's offsets, had { $count } in-sync replica, and min.insync.replicas is { $minimum }. So no commit and no rebalance could finish.
-       *[other] { $partition }, which stores the group's offsets, had { $count } in-sync replicas, and min.insync.replicas is { $minimum }. So no commit and no rebalance could finish.
-    }
-# $partition, $since, $until
-account-commits-waited = The coordinator stores commits as records in { $partition }, whose high watermark was stuck from { $since } to { $until }.
 # $node, $time, $partition, $from, $to
 account-commits-lost = { $node } became the coordinator at { $time }. Its replica of { $partition } lacked the last commits, so it had { $to } as the committed offset instead of { $from }.
 # $node, $time, $partition
 account-all-commits-lost = { $node } became the coordinator at { $time }. Its replica of { $partition } had none of these commits.
 # $node, $time, $error
 account-commit-failed = A commit of { $node } failed at { $time } with { $error }.
-# $node, $time, $error
-account-coordinator-lost = { $node } was without a coordinator at { $time }: { $error }.
 # $node, $time, $key, $timeout
 account-session-timed-out = The coordinator removed { $node } from the group at { $time }, after { $key } ({ $timeout }) without a heartbeat.
-# $node, $key, $timeout
-account-session-lives = No other member gets the partitions of { $node } before { $key } ({ $timeout }) has passed without a heartbeat.
 # $node, $time, $timeout
 account-missed-rebalance = The coordinator removed { $node } from the group at { $time }. It had not taken part in a rebalance within max.poll.interval.ms ({ $timeout }).
 account-instance-taken = Another consumer joined with the group.instance.id of { $node }, and took its place. Each member needs its own id.
@@ -2944,11 +2783,6 @@ account-poll-timed-out = { $node } left the group at { $time }, after max.poll.i
 account-rebalancing = The group was rebalancing from { $since } on.
 # $since, $until
 account-rebalanced = The group was rebalancing from { $since } to { $until }.
-account-no-member-ran = No member of the group was running.
-account-no-position = No member had a position in the partition yet.
-account-waits-for-commit = { $node } waits for the response to each commit, and reads nothing meanwhile.
-# $node, $timeout, $records
-account-poll-searches = Each poll of { $node } spent its whole timeout ({ $timeout }) looking for the coordinator, and then returned at most max.poll.records ({ $records }).
 # $node, $length
 account-slow-processing = { $node } takes { $length } for each record.
 # $node, $interval
@@ -3212,12 +3046,8 @@ txn-within = in { $partition }, { $said }
 txn-sum = transactions: { $committed } of { $begun } committed
 # $written, $again, $missing
 txn-sum-output = { $written } in the output ({ $again } more than once, { $missing } missing)
-txn-no-topic = The cluster has fewer brokers than transaction.state.log.replication.factor, so Kafka doesn't create __transaction_state, and no transaction can start.
-# $partition, $time
-txn-no-coordinator = From { $time } on, { $partition } took no writes, so the coordinator could neither begin nor end a transaction.
 # $node, $time, $partition
 txn-state-lost = { $node } became the coordinator at { $time }, without the newest records of { $partition }.
-txn-awaits-markers = The transaction was decided at { $time }, but a partition still lacked its marker. The next transaction can't begin before that.
 # $node, $time
 txn-marker-lost = { $node } became leader at { $time } with the transaction's records, but without its marker.
 # $setting, $libraries
@@ -3248,7 +3078,6 @@ txn-timed-out = The coordinator aborted the transaction at { $time }, when it ha
 txn-taken-over = At { $time } another process claimed the transactional.id. That aborts the open transaction, and fences the old producer.
 # $node, $time, $error
 txn-failed = { $node } got { $error } at { $time }, and could not go on with its transaction.
-txn-open = A transaction was open at offset { $offset }, and read_committed stops there. The consumer's own lag showed 0.
 txn-reads-uncommitted = With isolation.level=read_uncommitted, a consumer gets every record, whatever becomes of its transaction.
 txn-no-rewind = A transaction was aborted at { $time }. An abort doesn't move the consumer back, and the application didn't either, so its next commit went past those inputs.
 txn-offsets-apart = The group writes its output and commits its offsets in two steps, so one can succeed without the other.
@@ -3387,13 +3216,10 @@ chart-during = { $what } ({ $start } – { $end })
 
 ## Charts: panels
 
-chart-active-controller = Active controller
 chart-election = election
 chart-leaders = Leader of each partition
 chart-leaders-more = { $count } more partitions not shown
 chart-leader-count = Partitions led
-chart-replicas = Replicas of { $partition }
-chart-isr = In-sync replicas (ISR)
 chart-isr-title = In-sync replicas
 # $count, $all
 chart-isr-value = { $count } of { $all }
@@ -3495,7 +3321,6 @@ chart-many-changes = many changes
 chart-often-short = often too few
 chart-many-transactions = short transactions
     .short = short
-chart-offsets = Offsets
 chart-producers = Producers, records/s
 chart-producers-more = { $count } more not shown
 chart-brokers = { $count } brokers
@@ -3543,7 +3368,6 @@ chart-mixed = { $count } changes
 ## Charts: ISR
 
 chart-min-isr = min.insync.replicas
-chart-below-min = below min.insync.replicas: no acks=all writes
 chart-no-leader = no leader
 
 ## Charts: offsets
@@ -3551,15 +3375,10 @@ chart-no-leader = no leader
 chart-high-watermark = high watermark
 chart-log-end = log end of broker { $id }
 chart-position = position of { $consumer }
-chart-uncommitted = not committed
 chart-truncated = { $count } truncated
-chart-records = records
-chart-committed = committed (high watermark)
 chart-committed-short = committed
 chart-leader-log-end = leader's log end
 chart-read-by = read by { $consumer }
-chart-up-to = up to { $count }
-chart-only = only { $brokers }
 chart-mark-lost = { $count } lost
 chart-mark-duplicated =
     { $count ->
@@ -3619,7 +3438,6 @@ chart-health-well = healthy
 ## Charts: consumer groups and retention
 ## "Committed" alone is about records. Of a group, always say "committed offset".
 
-chart-groups = Consumer groups
 chart-groups-more = { $count } more not shown
 chart-group = group { $name }
 chart-group-offset = committed offset of { $group }
@@ -3627,7 +3445,6 @@ chart-offset-short = offset of { $group }
 # $offset, $lag
 chart-offset-and-lag = committed offset { $offset }, lag { $lag }
 chart-no-offset = no committed offset
-chart-lag-of = lag of { $group }
 chart-mark-skipped = { $count } skipped
 chart-mark-repeated = { $count } repeated
 chart-coordinator = coordinator on broker { $id }
@@ -3640,9 +3457,7 @@ chart-member-at = member { $name } at { $offset }
 chart-no-member = no member
 chart-rebalance = rebalance
 chart-log-start = log start offset
-chart-deleted = deleted by retention
 chart-last-stable = last stable offset
-chart-undecided = behind an open transaction
 chart-mark-aborted = { $count } aborted
 chart-mark-hanging = { $count } hanging
 chart-mark-exposed = { $count } visible without a commit
@@ -5596,7 +5411,6 @@ import-refused = `{ $name }` was left out: { $reason }
 import-differs = the nodes differ in `{ $name }`. The script has one value for all of them, from the node with the lowest id
 import-for-controllers = `{ $name }` has no effect on a broker. Set it on the controllers
 import-other-cluster = this belongs to another cluster, or repeats an id, so it was left out
-import-other-profile = this profile was left out. To read it, name it in `spring.profiles.active`
 import-unknown-image = Highwater doesn't know this image, nor its defaults. Give it the `KafkaConfig values` that a broker logs at its start
 import-ephemeral = a pod with this storage loses its data when it is replaced. To see that, add `wipe broker` to the script
 # $topic, $listed, $all
@@ -5621,7 +5435,6 @@ import-groups = the files don't say what this group reads again or skips: that d
 import-other-format = Highwater doesn't read this format: { $name }. Give it the `server.properties` or the client's settings that this file leads to
 import-own-keys = these keys belong to a chart or a program that Highwater doesn't know, so their effect is unknown. Give it the output of `kafka-topics --describe`, or the settings that the program logs at its start
 import-template = this is a template. Render it first: `helm template CHART | highwater drill -`
-import-overlay = this overlay was not applied. To judge it, run `kubectl kustomize FOLDER | highwater drill -`
 import-layer = this file may override another one's values, and was not applied. Give Highwater the output of `kafka-topics --describe`
 import-unrendered = this file may decide the result, and Highwater doesn't apply it. Render the files first: { $commands }
 # $name, $command
@@ -6792,7 +6605,6 @@ life-marked-aborted = The transaction was aborted, and its marker let readers go
 story-at = At { $time }: { $text }
 # $key, $value
 story-setting = { $key } ({ $value })
-story-the-leader = the leader, { $broker }
 story-a-producer = a producer
 story-unknown = Highwater can't tell what the wait was for.
 # $client, $broker
@@ -6817,36 +6629,16 @@ story-resumed = Then { $node } resumed.
 story-healed = Then the link was healed.
 story-repaired = Then { $node } was back to normal.
 story-freed = Then room was made.
-story-roll = a rolling restart began at { $time }
-# $first, $others
-story-likewise = { $first }, and likewise { $others }
-story-more = { $count } more
-story-more-records =
-    { $count ->
-        [one] { $count } more record is not told here.
-       *[other] { $count } more records are not told here.
-    }
 # $count, $tried
 story-timing = It depends on timing: { $count } of { $tried } nearby instants have this harm.
 story-only-shifts = It happens at nearby instants without { $lines } too.
 story-last-heartbeat = the last heartbeat at { $time }
 story-last-caught-up = when the follower was last caught up, at { $time }
 story-requested = Then the administrator ran `{ $action }`.
-# $partition, $position, $committed
-story-progress = In { $partition }, the group had processed the records before offset { $position }, and had committed offset { $committed }.
 story-heading = What happened
 story-replay = The rest is a replay. Its faults and its producer are assumed, and other faults may fit the logs too.
 story-fixed-timeout = a fixed timeout
 story-before-timer = That was before { $setting } could take effect.
-story-hurried-roll = a rolling restart began at { $time }, and didn't wait for each broker to be back in sync
-# $time, $text
-story-since = From { $time }: { $text }
-story-backlog = The application sent { $count } records in that time, so a queue built up.
-# $start, $deleted, $kept
-story-deleted = By then the log started at offset { $start }: retention had deleted { $deleted } of them, and { $kept } were still there.
-story-one-at-a-time = A broker handles one request of a connection at a time, and a request has one batch for each partition (batch.size).
-# $count, $each
-story-whole-poll = A transaction covers a whole poll: up to max.poll.records ({ $count }), at { $each } each. After each abort, the member goes back to the committed offset.
 story-long-transactions = The application commits only every { $length } (transaction.interval).
 
 ## Short names of the harms that `diff` has no text for

@@ -381,7 +381,6 @@ page-network-more = 另有 { $count } 个
 page-leaders-per-broker = { $count } 个 leader
 page-producer-name = 生产者
 page-produced = 已生产
-page-position = 位置
 page-recovering = unclean 选举后恢复中
 
 ## Page: faults
@@ -1092,16 +1091,6 @@ why-recovered-node = { $node } 在 { $time } 继续运行。
 why-recovered-process = { $node } 在 { $time } 重新启动。
 why-recovered-disk = { $node } 的磁盘在 { $time } 恢复平时的速度。
 why-recovered-pace = { $node } 在 { $time } 恢复平时的速度。
-why-held-by = 高水位等于 ISR 中最小的 LEO。leader 所知道的是：{ $replicas }。
-why-held-member = { $replica } 的 LEO 为 { $offset }
-why-unheard-of = { $replica } 已有更多，但 leader 还不知道：它只按收到的拉取请求移动高水位。
-why-not-fetched-yet = { $replica } 在 ISR 中，但在 leader epoch { $epoch } 中还没有向 { $leader } 拉取过：每个成员都拉取过之前，高水位不移动。
-why-outsider-holds = { $replica } 不在 ISR 中，但在 { $time } 曾追上 { $leader }，距此不到 replica.lag.time.max.ms（{ $limit }）。它随时可能加入，因此 leader 也要等待它：就 { $leader } 所知，它的 LEO 为 { $offset }。
-why-fenced-member = { $replica } 早在 { $time } 已被隔离，因此只有 leader 能把它移出 ISR，而且要等它落后达到 replica.lag.time.max.ms（{ $limit }）。
-why-below-min-isr = ISR 为 { $isr }，少于 min.insync.replicas（{ $minimum }）：此时高水位不移动。
-why-others-waited = { $leader } 担任 leader 的其他分区，写入也在等待，因为 broker 在每个连接上一次只处理一个请求。
-why-queued-behind = 对 { $partition } 的一次写入无法提交。后面的写入只能排队，因为 { $leader } 在每个连接上一次只处理一个请求。
-why-moved-on-with-isr = ISR 在 { $time } 变为 { $isr }，高水位随之前进。
 why-diverged = { $replica } 从偏移量 { $offset } 起向 { $leader } 拉取。在 { $leader } 的日志中，leader epoch { $epoch } 到 { $end } 就结束了，因此 { $replica } 截断了之后的消息。
 why-cut-at-high-watermark = { $replica } 改为跟随 { $leader }。0.11 之前（KIP-101），follower 换了 leader 后不向它询问，直接把日志截断到自己的高水位 { $high-watermark }，因为还不知道后面的消息是否已提交。
 why-cut-at-high-watermark-had = { $replica } 改为跟随 { $leader }。0.11 之前（KIP-101），follower 换了 leader 后不向它询问，直接把日志截断到自己的高水位 { $high-watermark }，因为还不知道后面的消息是否已提交。而 { $leader } 的日志一直到 { $end }，{ $replica } 必须重新复制这部分。
@@ -1112,27 +1101,15 @@ why-heard-late = 控制器已在 { $time } 让 { $replica } 再次担任 leader�
 why-wrote-alone = 偏移量 { $offset } 及以后的消息由 { $replica } 作为 epoch { $epoch } 的 leader 写入；{ $leader } 接任时没有这些消息。
 why-had-once = { $leader } 曾有这些消息，但在 { $time } 丢失了从偏移量 { $offset } 开始的全部消息。
 why-unflushed = { $replica } 确认之前不等待刷盘（{ $setting } 为 { $value }），因此只在内存中的消息会丢失。
-why-isr-too-small = ISR 少于 min.insync.replicas 时，{ $leader } 拒绝 acks=all 的写入：当时 ISR 为 { $isr }，而至少需要 { $minimum } 个。
 why-isr-since = ISR 在 { $time } 变为 { $isr }。
 why-no-leader = 从 { $time } 起，没有副本可以当选 leader。
 why-no-leader-until = 从 { $time } 到 { $end }，没有副本可以当选 leader。
-why-leader-gone = 在此期间，控制器仍让 { $leader } 担任 leader。
-why-leader-gone-until = 直到 { $time }，控制器一直让 { $leader } 担任 leader。
-why-session-not-over = 运行结束时，{ $broker } 的会话还没有过期。连续 { $length } 没有心跳，会话才会过期（{ $key }）。
-why-not-leading = 请求发给了 { $broker }，但它不是 leader。
 why-leader-moved = { $leader } 在 { $time } 当选 leader。
-why-connection-lost = 与 { $broker } 的连接断开。
-why-knew-only = { $client } 只知道 { $brokers }，因此没有运行中的 broker 可供查询 leader。只有设置了 metadata.recovery.strategy=rebootstrap（3.8 起），客户端才会重新连接 bootstrap broker。
-why-unanswered = { $broker } 没有在 request.timeout.ms（{ $timeout }）内响应。
-why-unanswered-in-time = { $broker } 没有及时响应。
-why-not-committed-in-time = { $leader } 已有这批消息，在偏移量 { $offset }，但高水位没有及时到达其末尾；它以后仍可能被提交。
-why-sequence-gap = { $leader } 没有生产者在此之前的批次，序号因此会出现缺口；生产者改用新的 producer epoch 重新开始。
 why-delivery-timeout = 无论重试进行到哪一步，{ $producer } 在 delivery.timeout.ms（{ $timeout }）之后放弃消息。
 why-expired = { $producer } 会放弃等待过久的消息。
 why-send-blocked = { $producer } 缺少元数据或空闲的缓冲区，在 max.block.ms（{ $timeout }）之后放弃了这些消息。
 why-no-retry = { $error } 不可重试，因此 { $producer } 放弃了。
 why-no-retry-setting = { $producer } 不重试：retries 为 0。
-why-high-watermark-stood = 高水位从 { $time } 起停在 { $high-watermark }。
 why-cut-below-position = 消费者已读到偏移量 { $position }，但新 leader 的日志到 { $end } 就结束了：它在此之后读过的消息已不存在。
 why-out-of-range = leader 没有这个偏移量。
 why-out-of-range-at = leader 没有偏移量 { $offset }。
@@ -1146,7 +1123,6 @@ why-appended-by =
        *[other] { $leader } 作为 epoch { $epoch } 的 leader，{ $when } 把这些消息写入偏移量 { $offsets }。
     }
 why-deposed = 另一个 broker 已在 { $time } 当选 leader，而 { $leader } 还不知道。
-why-leader-starting = { $leader } 是 leader，但仍在启动：控制器重新接纳它之前，它不处理请求。
 why-acknowledged-by = { $when } 以 acks={ $acks } 得到确认；当时 ISR 为 { $isr }。
 why-acknowledged-by-leader = { $when } 只由 leader 确认，没有等待 ISR 的其他成员（acks={ $acks }）。当时 ISR 为 { $isr }。
 why-nobody-asked = acks=0 时生产者不等任何副本：消息一发出就算已确认（{ $when }）。
@@ -1164,20 +1140,16 @@ why-only-isr-members = 4.0 之前只有 ISR 成员可以当选 leader，即使�
 why-cut-at = { $replica } 在 { $time } 成为 follower，按新 leader 的日志截断了这些消息。
 why-still-at = { $replica } 仍有这些消息，但除非再发生故障，否则无法带着这些消息当选 leader。
 why-diverged-copy = { $replica } 仍有这些消息，但 leader 在同样的偏移量上是别的消息。如果它当选 leader，丢失的就换成那些消息。
-why-not-appended-yet = 到运行结束，其中 { $count } 条还没有写入 leader 的日志。
 why-never-appended = 没有任何日志写入过这些消息。acks=0 时，{ $producer } 不等响应，消息一发出就算已确认。
 why-appended-twice = 同样的消息写入了多次：{ $times }。
 why-appended-once-more = 偏移量 { $offset }（{ $time }）
 why-not-idempotent = { $producer } 的 enable.idempotence 为 false，因此 broker 无法识别重复的消息。
 why-no-idempotence = 0.11 之前，broker 无法识别 { $producer } 重复发送的批次。
-why-waited = 最慢的消息用了 { $before } 才写入 leader 的日志，又过了 { $after } 才得到确认。
-why-tried-again = { $producer } 重试了 { $count } 批消息：{ $error }。
 why-asked = 这是管理员发起的。
 why-move-asked = 管理员在 { $time } 请求将 { $partition } 移到副本 { $replicas }。
 why-log-deleted = { $replica } 被重分配移除，因此在 { $time } 删除了自己的日志。
 why-removed-in-elr = 被移除的副本没有任何消息，但 Kafka 仍将 { $replicas } 留在有资格当选 leader 的副本（ELR）中。
 why-minimum-raised = 管理员在 { $time } 将 min.insync.replicas 提高到 { $minimum }。
-why-minimum-lowered = min.insync.replicas 在 { $time } 降到了 { $minimum }，但这本身不会提交任何消息：已在等待的消息要等 leader 收到下一次写入，例如一次重试。
 why-elr-cleared = 管理员设置了 min.insync.replicas。这总会清空 ELR，因为 ELR 成员可能缺少此后提交的消息。
 why-old-minimum = { $leader } 提交这些消息时，用的仍是原来的最小值。
 why-reassignment-complete = { $replicas } 已在 ISR 中，重新分配完成。
@@ -1185,7 +1157,6 @@ why-refused-because = 控制器的状态比提议更新，或某个成员不能�
 why-accepted-with-new-leader = 这不是故障：控制器接受了这个 ISR，完成了重分配，并选举了另一个 leader。
 why-newer-in-zookeeper = 2.7 之前，leader 自己把 ISR 写入 ZooKeeper。那里的状态比 { $leader } 已知的更新，因此写入失败。
 why-election-follows = 控制器先把 leader 移出 ISR，剩下 { $isr }。选举下一个 leader 是第二步。
-why-too-few-for-acks = acks={ $acks } 要等待 { $acks } 个副本，但 ISR 是 { $isr }。
 why-ahead-of-leader = { $replica } 的日志比它的 leader（{ $leader }）更长。在 0.8.2 至 2.0.0 中，除非 unclean.leader.election.enable 为 true，这样的 follower 会自行停止而不截断。
 why-needs-log-dir = 缺少发生故障的日志目录，{ $broker } 无法运行。
 why-disk-full = { $broker } 的磁盘已满，日志目录因此故障。数据仍在磁盘上。
@@ -1194,7 +1165,6 @@ why-logs-recovered = { $broker } 没有正常关闭，必须先恢复 { $size } 
 why-throttled = { $rate }/s 的限流拖慢了 { $broker }。
 why-difference-unnoticed = 0.11（KIP-101）之前，follower 只按偏移量截断日志，因此不会发现 leader 在相同位置有不同的消息。
 why-difference-unnoticed-by-epochs = follower 按 leader epoch 截断日志，而 leader epoch 没有反映出这处差异。
-why-unread = 消费者停在偏移量 { $position }，而高水位已到 { $high-watermark }。
 why-position-kept = 消费者从偏移量 { $position } 继续读取，没有读到新 leader 在此之前写入的消息。
 why-retention = { $time } 时，保留策略删除了偏移量 { $start } 之前的消息：{ $key } 为 { $value }。
 why-behind-log-start = { $replica } 的 LEO 为 { $own-end }，而 { $leader } 的日志从偏移量 { $start } 才开始。因此 { $replica } 删除了自己的日志，从那里重新开始。
@@ -1443,25 +1413,12 @@ gist-unflushed =
        *[other] 这些消息还没有刷盘
     }
 gist-leader-unflushed = 在 { $time } 当选 leader 的 { $leader } 当时还没有把消息刷盘
-gist-too-few = 只有 { $replicas } 是同步副本，而 min.insync.replicas 为 { $minimum }
-gist-too-few-in = { $partition } 只有 { $replicas } 是同步副本，而 min.insync.replicas 为 { $minimum }
-gist-none-in-sync = 没有任何同步副本
-gist-no-leader = { $partition } 从 { $time } 起没有可用的 leader
-gist-no-leader-until = { $partition } 从 { $time } 到 { $end } 没有可用的 leader
-gist-too-few-for-acks = 只有 { $replicas } 已同步，而 acks={ $acks } 要等待 { $acks } 个副本
 gist-depends-on-election = 如果下一个 leader 是 { $holders }，消息会保留；如果是 { $lacking }，消息可能丢失
 gist-depends-on-operator = 只有管理员在 { $lacking } 成为 leader 之前让未同步的 { $holders } 当选，消息才会保留
 gist-depends-on-delivery = 消息还在途中，到达不了 leader 就会丢失
 gist-no-controller = 无法选举 leader，也无法变更 ISR
 gist-no-majority = 控制器不足多数（{ $all } 个中剩 { $count } 个），无法选举 leader，也无法变更 ISR
 gist-no-active-controller = 没有控制器获得多数，无法选举 leader，也无法变更 ISR
-gist-cut-off = { $client } 无法访问 leader
-gist-unanswered = 生产者等待 { $broker } 的响应等了 { $timeout }（request.timeout.ms）
-gist-fetch-unanswered = 消费者等待 { $broker } 的响应等了 { $timeout }（它的 request.timeout.ms）
-gist-waited-for-response = 生产者等待 { $broker } 的响应 { $timeout }
-gist-leader-gone = 直到运行结束都没有可用的 leader
-gist-leader-gone-until = 直到 { $time } 都没有可用的 leader
-gist-waited-for = 要等 { $replicas } 追上或离开 ISR，消息才能提交
 gist-leader-moved = { $leader } 在 { $time } 当选 leader
 gist-first-eligible = 下一个有资格当选的副本是 { $leader }
 gist-nobody-in-sync = 没有剩下任何同步副本
@@ -1477,40 +1434,21 @@ gist-truncates-to-high-watermark = 在 Kafka 0.11 之前，follower 换了 leade
 gist-below-position = 新 leader 的日志到偏移量 { $end } 就结束了，低于消费者的位置（{ $position }）
 gist-sent-again = { $producer } 又发送了一次
 gist-sent-again-unnoticed = { $producer } 又发送了一次，而没有幂等时 broker 无法识别重复的消息
-gist-acknowledged-unasked = 当时的 leader 是 { $leader }。acks=0 时，生产者不等待响应。
-gist-acknowledged-alone =
-    { $count ->
-        [one] 当时的 leader 是 { $leader }。acks=1 时，它不等待 follower，就确认了这条消息。
-       *[other] 当时的 leader 是 { $leader }。acks=1 时，它不等待 follower，就确认了这些消息。
-    }
-gist-acknowledged-by-isr = 当时的 leader 是 { $leader }。acks=all 时，它只等待 ISR，而 ISR 为 { $isr }。
 
 ## Causes that trials have confirmed
 
 cause-from-to = { $time } 至 { $end }：{ $cause }
-cause-around = { $time } 前后：{ $cause }
-cause-rest = 其余部分还需要另外 { $count } 个故障{ $lines }。
 cause-in-brackets = （{ $lines }）
 cause-lines = 第 { $lines } 行
 cause-either = 任意一个都会导致这个结果：{ $first }，或者 { $second }。
 cause-any = 以下任意一项都会导致这个结果：{ $ways }。
-cause-request = 管理员在 { $time } 执行了 `{ $action }`
-cause-action = 脚本在 { $time } 执行了 `{ $action }`
-cause-setting = { $setting } 是原因之一：改为 { $value } 就不会发生。
-cause-values = { $first } 或 { $second }
-cause-session = { $setting } 是原因之一：成员失联后，消费者组要等这么久。
-cause-links = 脚本中的 `link` 行是原因之一：去掉这些链路的设置就不会发生。
-cause-too-slow = 消费者组 { $group } 每秒最多处理 { $capacity } 条消息，而每秒写入 { $rate } 条。
 cause-no-fault = 即使去掉脚本中的故障，也会出现这个问题。
-cause-out-of-sync = { $replicas } 在运行，但不能成为 leader：ISR 为 { $isr }。
 cause-chance = 这取决于偶然：{ $seeds } 个种子中有 { $count } 个会发生。
 cause-chance-amount = 数量有随机性：用 { $seeds } 个种子运行，结果在 { $least } 到 { $most } 之间。
 cause-untried = 原因可能不完整：运行太长，有 { $count } 个故障未能逐一去掉重试{ $lines }。
 cause-unproved = 原因可能不完整：运行太长，未能试验仅凭这些故障是否足够。
 cause-settings-untried = 这次运行太长，没有尝试其他种子。
 cause-pending = 正在逐一去掉故障重新运行，以查找原因…
-cause-ended = 这在 { $time } 结束。
-cause-tried = 提到的每个故障，都通过去掉它重新运行脚本验证过。
 cause-bystanders = 去掉 { $lines }，损害也不会减少。
 cause-see-all = 要查看所有事件，运行：{ $command }
 cause-mark-needed = 原因
@@ -1590,14 +1528,12 @@ advice-at-no-price = 这次运行中没有代价。
 advice-weaker = 持久性变弱：之后的故障可能导致消息丢失。
 advice-copies-cost = 每条消息多存一份，会占用更多磁盘和网络。
 advice-machines-cost = 需要更多机器。
-advice-timing = 是否有效取决于故障持续多久。
 advice-session-cost = 代价是较短的暂停也会被当作故障，使 broker 被隔离。
 advice-member-session-cost = 代价是成员较短的暂停也会触发再均衡。
 advice-lag-cost = 较短的延迟也会使 follower 被移出 ISR。
 advice-request-cost = 只是较慢的请求也会因此超时。
 advice-retention-cost = 日志会占用更多磁盘空间，积压也可能不断增长而无人察觉。
 advice-patience-cost = 应用会更晚得知失败。
-advice-upgrade = Kafka { $release }
 advice-upgrade-cost = 需要升级 broker 和客户端，默认值也会随之改变。
 advice-downgrade-cost = 该版本没有之后的修复，而且集群不一定能降级。
 advice-third-site = 把控制器 { $controller } 移到第三个站点
@@ -1635,8 +1571,6 @@ advice-safe = 用此参数重新查找：尝试了 { $count } 种故障时序（
 advice-not-safe = 还不够：其他故障仍会丢失消息，尝试 { $count } 种故障时序（最多 { $faults }）后发现。
 advice-none-safe = 这些改动都不能防止查找到的所有丢失。
 advice-nothing = 没有需要避免的问题：没有消息丢失、重复或被拒绝，客户端和 leader 的中断都不超过 1 s。
-advice-effect = { $changes } 时，{ $effects }。
-advice-effect-change = 这项修改
 advice-effect-also = 、
 advice-list = ，
 advice-skipped = 消费者组 { $group } 跳过了 { $count } 条消息。
@@ -1651,7 +1585,6 @@ advice-of-group = { $setting }（消费者组 { $group }）
 advice-offsets-replicas = 把 __consumer_offsets 增加到 { $factor } 个副本
 advice-still-skips = 还不够：其他故障仍会让消费者组跳过消息，在 { $schedules } 种故障时序（最多 { $faults }）之后发现。
 advice-also = 此外：{ $changes }。
-advice-result = 采用 { $change } 后：{ $changes }。
 advice-leave-out = 不执行 `{ $line }`
 advice-stop-blocking = 在 { $time } 关闭 broker { $broker }，让它离开 ISR
 advice-behind = 消费者组 { $group } 积压了 { $count } 条消息。
@@ -1732,7 +1665,6 @@ verdict-for-the-rest = { $length }（{ $from } 至运行结束）
 verdict-for-often = { $length }（共 { $count } 次，整次运行 { $run }）
 verdict-for-up-to = ，最长 { $length }
 verdict-for-up-to-in-all = ，累计最长 { $length }
-verdict-longest = 最长的一次中断：{ $cause }
 verdict-more-producers = { $outage }；另有 { $count } 个生产者也曾中断
 verdict-more-consumers = { $outage }；另有 { $count } 个消费者也曾中断
 verdict-no-leader = { $partition } 有 { $length } 没有可用的 leader
@@ -1761,8 +1693,6 @@ verdict-minimum-too-high = 有分区的副本数少于 min.insync.replicas
 verdict-run-on = 要看到结果，请用 { $lines } 延长运行。
 verdict-repair-and-run-on = 要恢复并延长运行，请写入 { $lines }。
 verdict-repair-at-a-risk = 要一次全部恢复并延长运行，请写入 { $lines }。这可能丢失有风险的消息。
-verdict-no-acks = { $from }–{ $to } 期间没有写入成功
-verdict-no-acks-often = 最长 { $longest } 没有写入成功，共 { $times } 次
 verdict-late = { $count } 条消息确认过慢，最长 { $longest }
 verdict-kept = Kafka 的 { $count } 项复制保证成立。
 verdict-broken = Kafka 的保证被违反：{ $guarantee }（{ $times }）。
@@ -1875,28 +1805,16 @@ account-behind-in = 消费者组 { $group } 在 { $partition } 落后 { $count }
 ## Consumer groups: reasons
 
 account-client = { $node }（{ $library }）
-account-no-offsets-topic = offsets.topic.replication.factor 为 { $factor }，但只有 { $count } 个 broker。因此 Kafka 不会创建 __consumer_offsets，所有消费者组都没有协调器。
-account-no-coordinator = 消费者组从 { $since } 起没有协调器：存放其偏移量的 { $partition } 没有可用的 leader。
-account-no-coordinator-until = 消费者组从 { $since } 到 { $until } 没有协调器：存放其偏移量的 { $partition } 没有可用的 leader。
-account-one-replica = 这个分区只有一个副本。
-account-too-few-to-commit = 存放消费者组偏移量的 { $partition } 只有 { $count } 个同步副本，而 min.insync.replicas 为 { $minimum }。因此偏移量提交和再均衡都无法完成。
-account-commits-waited = 协调器把偏移量提交作为消息存入 { $partition }，而它的高水位从 { $since } 到 { $until } 停滞。
 account-commits-lost = { $node } 在 { $time } 成为协调器。它的 { $partition } 副本缺少最近的提交，因此已提交偏移量是 { $to }，而不是 { $from }。
 account-all-commits-lost = { $node } 在 { $time } 成为协调器。它的 { $partition } 副本中完全没有这些提交。
 account-commit-failed = { $node } 在 { $time } 提交偏移量失败：{ $error }。
-account-coordinator-lost = { $node } 在 { $time } 没有可用的协调器：{ $error }。
 account-session-timed-out = 协调器在 { $key }（{ $timeout }）内没有收到心跳，于 { $time } 把 { $node } 移出消费者组。
-account-session-lives = { $node } 停止心跳满 { $key }（{ $timeout }）之前，它的分区不会交给其他成员。
 account-missed-rebalance = { $node } 没有在 max.poll.interval.ms（{ $timeout }）内参与再均衡，协调器于 { $time } 把它移出消费者组。
 account-instance-taken = 另一个消费者以 { $node } 的 group.instance.id 加入，取代了它。每个成员都需要自己的 ID。
 account-instance-in-use = { $node } 的 group.instance.id 仍被占用。使用 group.protocol=consumer 时，只有原成员正常关闭或会话过期，ID 才会释放。
 account-poll-timed-out = { $node } 超过 max.poll.interval.ms（{ $timeout }）未调用 poll，于 { $time } 退出消费者组。每次 poll 最多返回 max.poll.records（{ $records }）条消息。
 account-rebalancing = 消费者组从 { $since } 起一直在再均衡。
 account-rebalanced = 消费者组从 { $since } 到 { $until } 在再均衡。
-account-no-member-ran = 消费者组没有正在运行的成员。
-account-no-position = 还没有成员确定在这个分区的读取位置。
-account-waits-for-commit = { $node } 每次提交偏移量都要等待响应，期间不读取。
-account-poll-searches = { $node } 的每次 poll 都把超时时间（{ $timeout }）全部用于寻找协调器，之后最多返回 max.poll.records（{ $records }）条消息。
 account-slow-processing = { $node } 处理每条消息需要 { $length }。
 account-commits-at-intervals = { $node } 自动提交偏移量，每隔 auto.commit.interval.ms（{ $interval }）最多提交一次。
 account-commits-after-poll = { $node } 处理完一次 poll 的全部消息后才提交偏移量。
@@ -2089,10 +2007,7 @@ txn-although = { $said }，尽管其中 { $count } 条被重复处理
 txn-within = { $partition }：{ $said }
 txn-sum = 事务：{ $begun } 个中 { $committed } 个已提交
 txn-sum-output = 输出中有 { $written } 条（{ $again } 条重复，{ $missing } 条缺少）
-txn-no-topic = 集群的 broker 少于 transaction.state.log.replication.factor，因此 Kafka 不会创建 __transaction_state，事务都无法开始。
-txn-no-coordinator = 从 { $time } 起，{ $partition } 无法写入，协调器既不能开始也不能结束事务。
 txn-state-lost = { $node } 在 { $time } 成为协调器，但缺少 { $partition } 最新的消息。
-txn-awaits-markers = 事务在 { $time } 已经决定，但仍有分区缺少标记。在此之前，下一个事务无法开始。
 txn-marker-lost = { $node } 在 { $time } 成为 leader，它有该事务的消息，却没有它的标记。
 txn-borrowed = 关于 { $setting }，这个结果依据的是 Java 客户端的行为，没有用 { $libraries } 验证过。
 txn-call-timed-out = 生产者 { $name } 的 { $call } 在 { $time } 抛出 TimeoutException（max.block.ms）
@@ -2114,7 +2029,6 @@ txn-late-write = leader 在 { $time } 追加了这些消息，此时它们的事
 txn-timed-out = 事务打开的时间超过了 transaction.timeout.ms（{ $timeout }），协调器在 { $time } 将它中止。这会提升生产者的 epoch，该事务之后的写入和提交都会被拒绝。
 txn-taken-over = { $time }，另一个进程申请了同一个 transactional.id。这会中止未结束的事务，并隔离旧的生产者。
 txn-failed = { $node } 在 { $time } 收到 { $error }，事务无法继续。
-txn-open = 偏移量 { $offset } 处有一个未结束的事务，read_committed 读到那里就停下。消费者自己报告的积压为 0。
 txn-reads-uncommitted = 使用 isolation.level=read_uncommitted 时，无论事务结果如何，消费者都会读到每条消息。
 txn-no-rewind = 一个事务在 { $time } 中止。中止不会让消费者回退，应用也没有回退，于是下一次提交越过了那些输入。
 txn-offsets-apart = 该消费者组分两步写入输出和提交偏移量，因此可能只有一步成功。
@@ -2213,13 +2127,10 @@ chart-during = { $what }（{ $start } – { $end }）
 
 ## Charts: panels
 
-chart-active-controller = 活动控制器
 chart-election = 选举
 chart-leaders = 各分区的 leader
 chart-leaders-more = 另有 { $count } 个分区未显示
 chart-leader-count = 各 broker 领导的分区数
-chart-replicas = { $partition } 的副本
-chart-isr = 同步副本（ISR）
 chart-isr-title = 同步副本
 chart-isr-value = { $count }/{ $all }
 chart-minimum = 下限 { $count }
@@ -2307,7 +2218,6 @@ chart-some-of-them = 部分：{ $state }
 chart-many-changes = 频繁变化
 chart-often-short = 经常不足
 chart-many-transactions = 多个短事务
-chart-offsets = 偏移量
 chart-producers = 生产者，条/秒
 chart-producers-more = 另有 { $count } 个未显示
 chart-brokers = { $count } 个 broker
@@ -2350,7 +2260,6 @@ chart-mixed = { $count } 次变化
 ## Charts: ISR
 
 chart-min-isr = min.insync.replicas
-chart-below-min = 低于 min.insync.replicas：acks=all 无法写入
 chart-no-leader = 无 leader
 
 ## Charts: offsets
@@ -2358,15 +2267,10 @@ chart-no-leader = 无 leader
 chart-high-watermark = 高水位
 chart-log-end = broker { $id } 的 LEO
 chart-position = { $consumer } 的消费位置
-chart-uncommitted = 未提交
 chart-truncated = 截断 { $count } 条
-chart-records = 条
-chart-committed = 已提交（高水位）
 chart-committed-short = 已提交
 chart-leader-log-end = leader 的 LEO
 chart-read-by = { $consumer } 已读取
-chart-up-to = 最多 { $count } 条
-chart-only = 仅 { $brokers }
 chart-mark-lost = 丢失 { $count } 条
 chart-mark-duplicated = 重复 { $count } 条
 chart-mark-twice = 重复处理 { $count } 条
@@ -2417,14 +2321,12 @@ chart-health-well = 正常
 
 ## Charts: consumer groups and retention
 
-chart-groups = 消费者组
 chart-groups-more = 另有 { $count } 个未显示
 chart-group = 消费者组 { $name }
 chart-group-offset = { $group } 提交的偏移量
 chart-offset-short = { $group } 的偏移量
 chart-offset-and-lag = 已提交偏移量 { $offset }，积压 { $lag }
 chart-no-offset = 没有已提交偏移量
-chart-lag-of = { $group } 的积压
 chart-mark-skipped = 跳过 { $count } 条
 chart-mark-repeated = 重复处理 { $count } 条
 chart-coordinator = 协调器在 broker { $id }
@@ -2436,9 +2338,7 @@ chart-member-at = 成员 { $name } 位于 { $offset }
 chart-no-member = 无成员
 chart-rebalance = 再均衡
 chart-log-start = 日志起始偏移量
-chart-deleted = 已按保留策略删除
 chart-last-stable = 最后稳定偏移量
-chart-undecided = 被未结束的事务挡住
 chart-mark-aborted = { $count } 条已中止
 chart-mark-hanging = { $count } 条悬挂
 chart-mark-exposed = { $count } 条未提交却可见
@@ -4132,7 +4032,6 @@ import-refused = 已略去 `{ $name }`：{ $reason }
 import-differs = 各节点的 `{ $name }` 不同。脚本对所有节点使用 id 最小的节点的值
 import-for-controllers = `{ $name }` 在 broker 上不起作用。请在控制器上设置
 import-other-cluster = 这部分属于另一个集群，或者 id 重复，已略去
-import-other-profile = 已略去这个 profile。要读取它，请把它写入 `spring.profiles.active`
 import-unknown-image = Highwater 不认识这个镜像，也不知道它的默认值。请提供 broker 启动时写入日志的 `KafkaConfig values`
 import-ephemeral = 使用这种存储的 pod 被替换时会丢失数据。要查看后果，请在脚本中加上 `wipe broker`
 import-cut-short = 列表不完整：`{ $topic }` 有 { $all } 个分区，只列出了 { $listed } 个
@@ -4153,7 +4052,6 @@ import-groups = 从这些文件无法判断这个组会重复读取或跳过什�
 import-other-format = Highwater 不能读取这种格式：{ $name }。请提供由它得到的 `server.properties` 或客户端参数
 import-own-keys = 这些键属于 Highwater 不认识的 chart 或程序，不知道它们的作用。请提供 `kafka-topics --describe` 的输出，或程序启动时写入日志的参数
 import-template = 这是模板。请先渲染：`helm template CHART | highwater drill -`
-import-overlay = 没有应用这个 overlay。要评估它，请运行 `kubectl kustomize FOLDER | highwater drill -`
 import-layer = 这个文件可能覆盖另一个文件的值，但没有被应用。请把 `kafka-topics --describe` 的输出交给 Highwater
 import-unrendered = 这个文件可能决定结果，但 Highwater 不会应用它。请先渲染这些文件：{ $commands }
 import-other-chart = `{ $name }` 只在 chart 的部分版本中起作用，而文件没有表明你安装的是这些版本。请先用你安装的版本渲染这些文件：{ $command }
@@ -4864,7 +4762,6 @@ life-marked-aborted = 事务被中止，中止标记写入后，消费者得以�
 
 story-at = { $time }：{ $text }
 story-setting = { $key }（{ $value }）
-story-the-leader = leader（{ $broker }）
 story-a-producer = 某个生产者
 story-unknown = Highwater 无法判断这段时间在等什么。
 story-found-leader = { $client } 需要找到新的 leader（{ $broker }）并重试。
@@ -4880,26 +4777,15 @@ story-resumed = 随后 { $node } 恢复。
 story-healed = 随后链路恢复。
 story-repaired = 随后 { $node } 恢复正常。
 story-freed = 随后腾出了空间。
-story-roll = 滚动重启在 { $time } 开始
-story-likewise = { $first }（{ $others } 与此类似）
-story-more = 另外 { $count } 个
-story-more-records = 另有 { $count } 条消息未在此列出。
 story-timing = 这取决于时机：相近的 { $tried } 个时刻里，有 { $count } 个会这样。
 story-only-shifts = 去掉 { $lines }，在邻近的时刻也会出现这种结果。
 story-last-heartbeat = { $time } 的最后一次心跳
 story-last-caught-up = follower 最后一次追上（{ $time }）
 story-requested = 随后管理员执行了 `{ $action }`。
-story-progress = 在 { $partition } 上，消费者组已处理了偏移量 { $position } 之前的消息，已提交的偏移量是 { $committed }。
 story-heading = 经过
 story-replay = 以下是重放。其中的故障和生产者是假设的，其他故障也可能与日志相符。
 story-fixed-timeout = 固定的超时时间
 story-before-timer = 此时 { $setting } 还没有起作用。
-story-hurried-roll = { $time } 开始滚动重启，且不等每个 broker 恢复同步
-story-since = { $time } 起：{ $text }
-story-backlog = 这段时间应用发送了 { $count } 条消息，于是排起了队。
-story-deleted = 此时日志从偏移量 { $start } 开始：其中 { $deleted } 条已按保留策略删除，{ $kept } 条仍在。
-story-one-at-a-time = broker 一次只处理一个连接上的一个请求，而一个请求对每个分区只带一个批次（batch.size）。
-story-whole-poll = 一个事务包含一次 poll 的全部内容：最多 max.poll.records（{ $count }）条，每条 { $each }。每次中止后，成员都回到已提交的偏移量。
 story-long-transactions = 应用每 { $length } 才提交一次（transaction.interval）。
 
 ## Short names of the harms that `diff` has no text for

@@ -381,7 +381,6 @@ page-network-more = 另有 { $count } 個
 page-leaders-per-broker = { $count } 個 leader
 page-producer-name = 生產者
 page-produced = 已生產
-page-position = 位置
 page-recovering = unclean 選舉後恢復中
 
 ## Page: faults
@@ -1092,16 +1091,6 @@ why-recovered-node = { $node } 在 { $time } 繼續執行。
 why-recovered-process = { $node } 在 { $time } 重新啟動。
 why-recovered-disk = { $node } 的磁碟在 { $time } 恢復平時的速度。
 why-recovered-pace = { $node } 在 { $time } 恢復平時的速度。
-why-held-by = 高水位等於 ISR 中最小的 LEO。leader 目前知道的是：{ $replicas }。
-why-held-member = { $replica } 的 LEO 是 { $offset }
-why-unheard-of = { $replica } 已有更多，但 leader 還不知道：它只按收到的拉取請求移動高水位。
-why-not-fetched-yet = { $replica } 在 ISR 中，但在 leader epoch { $epoch } 中還沒有向 { $leader } 拉取過：每個成員都拉取過之前，高水位不移動。
-why-outsider-holds = { $replica } 不在 ISR 中，但在 { $time } 曾追上 { $leader }，距此不到 replica.lag.time.max.ms（{ $limit }）。它隨時可能加入，所以 leader 也要等它：就 { $leader } 所知，它的 LEO 是 { $offset }。
-why-fenced-member = { $replica } 早在 { $time } 已被隔離，所以只有 leader 能把它移出 ISR，而且要等它落後達到 replica.lag.time.max.ms（{ $limit }）。
-why-below-min-isr = ISR 為 { $isr }，少於 min.insync.replicas（{ $minimum }）：此時高水位不移動。
-why-others-waited = { $leader } 擔任 leader 的其他 partition，寫入也在等待，因為 broker 在每個連線上一次只處理一個請求。
-why-queued-behind = 對 { $partition } 的一次寫入無法提交。後面的寫入只能排隊，因為 { $leader } 在每個連線上一次只處理一個請求。
-why-moved-on-with-isr = ISR 在 { $time } 變為 { $isr }，高水位隨之前進。
 why-diverged = { $replica } 從 offset { $offset } 開始向 { $leader } 拉取。在 { $leader } 的日誌裡，leader epoch { $epoch } 到 { $end } 就結束了，所以 { $replica } 截斷了之後的訊息。
 why-cut-at-high-watermark = { $replica } 改為跟隨 { $leader }。0.11 之前（KIP-101），follower 換了 leader 之後不會先詢問，而是直接把日誌截斷到自己的高水位 { $high-watermark }，因為還不知道後面的訊息是否已提交。
 why-cut-at-high-watermark-had = { $replica } 改為跟隨 { $leader }。0.11 之前（KIP-101），follower 換了 leader 之後不會先詢問，而是直接把日誌截斷到自己的高水位 { $high-watermark }，因為還不知道後面的訊息是否已提交。而 { $leader } 的日誌一直到 { $end }，{ $replica } 必須重新複製這部分。
@@ -1112,27 +1101,15 @@ why-heard-late = 控制器已經在 { $time } 讓 { $replica } 再次擔任 lead
 why-wrote-alone = offset { $offset } 及以後的訊息由 { $replica } 作為 epoch { $epoch } 的 leader 寫入；{ $leader } 接任時沒有這些訊息。
 why-had-once = { $leader } 曾經有這些訊息，但在 { $time } 遺失了從 offset { $offset } 開始的全部訊息。
 why-unflushed = { $replica } 確認之前不等待 flush（{ $setting } 為 { $value }），所以只在記憶體中的訊息會遺失。
-why-isr-too-small = ISR 少於 min.insync.replicas 時，{ $leader } 拒絕 acks=all 的寫入：當時 ISR 為 { $isr }，而至少需要 { $minimum } 個。
 why-isr-since = ISR 在 { $time } 變為 { $isr }。
 why-no-leader = 從 { $time } 起，沒有副本可以當選 leader。
 why-no-leader-until = 從 { $time } 到 { $end }，沒有副本可以當選 leader。
-why-leader-gone = 在這段期間，控制器仍讓 { $leader } 擔任 leader。
-why-leader-gone-until = 直到 { $time }，控制器一直讓 { $leader } 擔任 leader。
-why-session-not-over = 執行結束時，{ $broker } 的 session 還沒有過期。連續 { $length } 沒有心跳，session 才會過期（{ $key }）。
-why-not-leading = 請求發給了 { $broker }，但它不是 leader。
 why-leader-moved = { $leader } 在 { $time } 當選 leader。
-why-connection-lost = 與 { $broker } 的連線中斷。
-why-knew-only = { $client } 只知道 { $brokers }，所以沒有執行中的 broker 可供查詢 leader。只有設定了 metadata.recovery.strategy=rebootstrap（3.8 起），用戶端才會重新連線到 bootstrap broker。
-why-unanswered = { $broker } 沒有在 request.timeout.ms（{ $timeout }）內回應。
-why-unanswered-in-time = { $broker } 沒有及時回應。
-why-not-committed-in-time = { $leader } 已有這批訊息，在 offset { $offset }，但高水位沒有及時到達其末端；它以後仍可能被提交。
-why-sequence-gap = { $leader } 沒有生產者在此之前的批次，序號因此會出現缺口；生產者改用新的 producer epoch 重新開始。
 why-delivery-timeout = 無論重試進行到哪一步，{ $producer } 在 delivery.timeout.ms（{ $timeout }）之後放棄訊息。
 why-expired = { $producer } 會放棄等待過久的訊息。
 why-send-blocked = { $producer } 缺少 metadata 或可用的緩衝區，在 max.block.ms（{ $timeout }）之後放棄了這些訊息。
 why-no-retry = { $error } 不可重試，所以 { $producer } 放棄了。
 why-no-retry-setting = { $producer } 不重試：retries 為 0。
-why-high-watermark-stood = 高水位從 { $time } 起停在 { $high-watermark }。
 why-cut-below-position = 消費者已讀到 offset { $position }，但新 leader 的日誌到 { $end } 就結束了：它在這之後讀過的訊息已不存在。
 why-out-of-range = leader 沒有這個 offset。
 why-out-of-range-at = leader 沒有 offset { $offset }。
@@ -1146,7 +1123,6 @@ why-appended-by =
        *[other] { $leader } 作為 epoch { $epoch } 的 leader，{ $when } 把這些訊息寫入 offset { $offsets }。
     }
 why-deposed = 另一個 broker 已經在 { $time } 當選 leader，而 { $leader } 還不知道。
-why-leader-starting = { $leader } 是 leader，但仍在啟動：控制器重新接納它之前，它不處理請求。
 why-acknowledged-by = { $when } 以 acks={ $acks } 得到確認；當時 ISR 為 { $isr }。
 why-acknowledged-by-leader = { $when } 只由 leader 確認，沒有等待 ISR 的其他成員（acks={ $acks }）。當時 ISR 是 { $isr }。
 why-nobody-asked = acks=0 時生產者不等任何副本：訊息一送出就算已確認（{ $when }）。
@@ -1164,20 +1140,16 @@ why-only-isr-members = 4.0 之前只有 ISR 成員可以當選 leader，即使�
 why-cut-at = { $replica } 在 { $time } 成為 follower，依新 leader 的日誌截斷了這些訊息。
 why-still-at = { $replica } 仍有這些訊息，但除非再發生故障，否則無法帶著這些訊息當選 leader。
 why-diverged-copy = { $replica } 仍有這些訊息，但 leader 在同樣的 offset 上是別的訊息。如果它當選 leader，遺失的就換成那些訊息。
-why-not-appended-yet = 到執行結束，其中 { $count } 筆還沒有寫入 leader 的日誌。
 why-never-appended = 沒有任何日誌寫入過這些訊息。acks=0 時，{ $producer } 不等回應，訊息一送出就算已確認。
 why-appended-twice = 同樣的訊息寫入了多次：{ $times }。
 why-appended-once-more = offset { $offset }（{ $time }）
 why-not-idempotent = { $producer } 的 enable.idempotence 為 false，所以 broker 無法辨識重複的訊息。
 why-no-idempotence = 0.11 之前，broker 無法辨識 { $producer } 重複傳送的批次。
-why-waited = 最慢的訊息花了 { $before } 才寫入 leader 的日誌，又過了 { $after } 才得到確認。
-why-tried-again = { $producer } 重試了 { $count } 批訊息：{ $error }。
 why-asked = 這是管理員發起的。
 why-move-asked = 管理員在 { $time } 請求把 { $partition } 移到副本 { $replicas }。
 why-log-deleted = { $replica } 被重新分配移除，所以在 { $time } 刪除了自己的日誌。
 why-removed-in-elr = 被移除的副本沒有任何訊息，但 Kafka 仍把 { $replicas } 留在有資格當選 leader 的副本（ELR）中。
 why-minimum-raised = 管理員在 { $time } 把 min.insync.replicas 提高到 { $minimum }。
-why-minimum-lowered = min.insync.replicas 在 { $time } 降到了 { $minimum }，但這本身不會提交任何訊息：已在等待的訊息要等 leader 收到下一次寫入，例如一次重試。
 why-elr-cleared = 管理員設定了 min.insync.replicas。這一定會清空 ELR，因為 ELR 成員可能缺少此後提交的訊息。
 why-old-minimum = { $leader } 提交這些訊息時，用的仍是原本的最小值。
 why-reassignment-complete = { $replicas } 已在 ISR 中，重新分配完成。
@@ -1185,7 +1157,6 @@ why-refused-because = 控制器的狀態比提議更新，或某個成員不能�
 why-accepted-with-new-leader = 這不是故障：控制器接受了這個 ISR，完成了重新分配，並選舉了另一個 leader。
 why-newer-in-zookeeper = 2.7 之前，leader 自己把 ISR 寫入 ZooKeeper。那裡的狀態比 { $leader } 已知的更新，因此寫入失敗。
 why-election-follows = 控制器先把 leader 移出 ISR，剩下 { $isr }。選舉下一個 leader 是第二步。
-why-too-few-for-acks = acks={ $acks } 要等待 { $acks } 個副本，但 ISR 是 { $isr }。
 why-ahead-of-leader = { $replica } 的日誌比它的 leader（{ $leader }）更長。在 0.8.2 至 2.0.0 中，除非 unclean.leader.election.enable 為 true，這樣的 follower 會自行停止而不截斷。
 why-needs-log-dir = 缺少發生故障的日誌目錄，{ $broker } 無法執行。
 why-disk-full = { $broker } 的磁碟已滿，日誌目錄因此故障。資料仍在磁碟上。
@@ -1194,7 +1165,6 @@ why-logs-recovered = { $broker } 沒有正常關閉，必須先恢復 { $size } 
 why-throttled = { $rate }/s 的限流拖慢了 { $broker }。
 why-difference-unnoticed = 0.11（KIP-101）之前，follower 只按 offset 截斷日誌，因此不會發現 leader 在相同位置有不同的訊息。
 why-difference-unnoticed-by-epochs = follower 按 leader epoch 截斷日誌，而 leader epoch 沒有反映出這處差異。
-why-unread = 消費者停在 offset { $position }，而高水位已到 { $high-watermark }。
 why-position-kept = 消費者從 offset { $position } 繼續讀取，沒有讀到新 leader 在此之前寫入的訊息。
 why-retention = { $time } 時，保留策略刪除了 offset { $start } 之前的訊息：{ $key } 為 { $value }。
 why-behind-log-start = { $replica } 的 LEO 為 { $own-end }，而 { $leader } 的日誌從 offset { $start } 才開始。所以 { $replica } 刪除了自己的日誌，從那裡重新開始。
@@ -1443,25 +1413,12 @@ gist-unflushed =
        *[other] 這些訊息還沒有 flush 到磁碟
     }
 gist-leader-unflushed = 在 { $time } 當選 leader 的 { $leader } 當時還沒有把訊息 flush 到磁碟
-gist-too-few = 只有 { $replicas } 是同步副本，而 min.insync.replicas 是 { $minimum }
-gist-too-few-in = { $partition } 只有 { $replicas } 是同步副本，而 min.insync.replicas 是 { $minimum }
-gist-none-in-sync = 沒有任何同步副本
-gist-no-leader = { $partition } 從 { $time } 起沒有可用的 leader
-gist-no-leader-until = { $partition } 從 { $time } 到 { $end } 沒有可用的 leader
-gist-too-few-for-acks = 只有 { $replicas } 已同步，而 acks={ $acks } 要等待 { $acks } 個副本
 gist-depends-on-election = 如果下一個 leader 是 { $holders }，訊息會保留；如果是 { $lacking }，訊息可能遺失
 gist-depends-on-operator = 只有管理員在 { $lacking } 成為 leader 之前讓未同步的 { $holders } 當選，訊息才會保留
 gist-depends-on-delivery = 訊息還在路上，到不了 leader 就會遺失
 gist-no-controller = 無法選舉 leader，也無法變更 ISR
 gist-no-majority = 控制器不足多數（{ $all } 個中剩 { $count } 個），無法選舉 leader，也無法變更 ISR
 gist-no-active-controller = 沒有控制器獲得多數，無法選舉 leader，也無法變更 ISR
-gist-cut-off = { $client } 無法連上 leader
-gist-unanswered = 生產者等待 { $broker } 的回應等了 { $timeout }（request.timeout.ms）
-gist-fetch-unanswered = 消費者等待 { $broker } 的回應等了 { $timeout }（它的 request.timeout.ms）
-gist-waited-for-response = 生產者等待 { $broker } 的回應 { $timeout }
-gist-leader-gone = 直到執行結束都沒有可用的 leader
-gist-leader-gone-until = 直到 { $time } 都沒有可用的 leader
-gist-waited-for = 要等 { $replicas } 追上或離開 ISR，訊息才能提交
 gist-leader-moved = { $leader } 在 { $time } 當選 leader
 gist-first-eligible = 下一個有資格當選的副本是 { $leader }
 gist-nobody-in-sync = 沒有剩下任何同步副本
@@ -1477,40 +1434,21 @@ gist-truncates-to-high-watermark = 在 Kafka 0.11 之前，follower 換了 leade
 gist-below-position = 新 leader 的日誌到 offset { $end } 就結束了，低於消費者的位置（{ $position }）
 gist-sent-again = { $producer } 又送出了一次
 gist-sent-again-unnoticed = { $producer } 又送出了一次，而沒有冪等時 broker 無法辨識重複的訊息
-gist-acknowledged-unasked = 當時的 leader 是 { $leader }。acks=0 時，生產者不等待回應。
-gist-acknowledged-alone =
-    { $count ->
-        [one] 當時的 leader 是 { $leader }。acks=1 時，它不等待 follower，就確認了這筆訊息。
-       *[other] 當時的 leader 是 { $leader }。acks=1 時，它不等待 follower，就確認了這些訊息。
-    }
-gist-acknowledged-by-isr = 當時的 leader 是 { $leader }。acks=all 時，它只等待 ISR，而 ISR 為 { $isr }。
 
 ## Causes that trials have confirmed
 
 cause-from-to = { $time } 至 { $end }：{ $cause }
-cause-around = { $time } 前後：{ $cause }
-cause-rest = 其餘部分還需要另外 { $count } 個故障{ $lines }。
 cause-in-brackets = （{ $lines }）
 cause-lines = 第 { $lines } 行
 cause-either = 任何一個都會導致這個結果：{ $first }，或者 { $second }。
 cause-any = 以下任何一項都會導致這個結果：{ $ways }。
-cause-request = 管理員在 { $time } 執行了 `{ $action }`
-cause-action = 腳本在 { $time } 執行了 `{ $action }`
-cause-setting = { $setting } 是原因之一：改為 { $value } 就不會發生。
-cause-values = { $first } 或 { $second }
-cause-session = { $setting } 是原因之一：成員失聯後，消費者群組要等這麼久。
-cause-links = 腳本中的 `link` 行是原因之一：去掉這些鏈路的設定就不會發生。
-cause-too-slow = 消費者群組 { $group } 每秒最多處理 { $capacity } 筆訊息，而每秒寫入 { $rate } 筆。
 cause-no-fault = 即使去掉腳本中的故障，也會出現這個問題。
-cause-out-of-sync = { $replicas } 在執行，但不能成為 leader：ISR 為 { $isr }。
 cause-chance = 這取決於偶然：{ $seeds } 個種子中有 { $count } 個會發生。
 cause-chance-amount = 數量有隨機性：用 { $seeds } 個種子執行，結果在 { $least } 到 { $most } 之間。
 cause-untried = 原因可能不完整：執行太長，有 { $count } 個故障未能逐一去掉重試{ $lines }。
 cause-unproved = 原因可能不完整：執行太長，未能試驗僅憑這些故障是否足夠。
 cause-settings-untried = 這次執行太長，沒有嘗試其他種子。
 cause-pending = 正在逐一去掉故障重新執行，以找出原因…
-cause-ended = 這在 { $time } 結束。
-cause-tried = 提到的每個故障，都透過去掉它重新執行腳本驗證過。
 cause-bystanders = 去掉 { $lines }，損害也不會減少。
 cause-see-all = 要查看所有事件，執行：{ $command }
 cause-mark-needed = 原因
@@ -1590,14 +1528,12 @@ advice-at-no-price = 這次執行中沒有代價。
 advice-weaker = 持久性變弱：之後的故障可能導致訊息遺失。
 advice-copies-cost = 每筆訊息多存一份，會占用更多磁碟和網路。
 advice-machines-cost = 需要更多機器。
-advice-timing = 是否有效取決於故障持續多久。
 advice-session-cost = 代價是較短的暫停也會被當作故障，使 broker 被隔離。
 advice-member-session-cost = 代價是成員較短的暫停也會觸發再平衡。
 advice-lag-cost = 較短的延遲也會使 follower 被移出 ISR。
 advice-request-cost = 只是較慢的請求也會因此逾時。
 advice-retention-cost = 日誌會占用更多磁碟空間，lag 也可能不斷增長而無人察覺。
 advice-patience-cost = 應用程式會更晚得知失敗。
-advice-upgrade = Kafka { $release }
 advice-upgrade-cost = 需要升級 broker 和用戶端，預設值也會隨之改變。
 advice-downgrade-cost = 該版本沒有之後的修正，而且叢集不一定能降級。
 advice-third-site = 把控制器 { $controller } 移到第三個站點
@@ -1635,8 +1571,6 @@ advice-safe = 用此設定重新尋找：嘗試了 { $count } 種故障時序（
 advice-not-safe = 還不夠：其他故障仍會遺失訊息，嘗試 { $count } 種故障時序（最多 { $faults }）後發現。
 advice-none-safe = 這些變更都不能防止找到的所有遺失。
 advice-nothing = 沒有需要避免的問題：沒有訊息遺失、重複或被拒絕，用戶端和 leader 的中斷都不超過 1 s。
-advice-effect = { $changes } 時，{ $effects }。
-advice-effect-change = 這項修改
 advice-effect-also = 、
 advice-list = ，
 advice-skipped = 消費者群組 { $group } 跳過了 { $count } 筆訊息。
@@ -1651,7 +1585,6 @@ advice-of-group = { $setting }（消費者群組 { $group }）
 advice-offsets-replicas = 把 __consumer_offsets 增加到 { $factor } 個副本
 advice-still-skips = 還不夠：其他故障仍會讓消費者群組跳過訊息，在 { $schedules } 種故障時序（最多 { $faults }）之後發現。
 advice-also = 此外：{ $changes }。
-advice-result = 採用 { $change } 後：{ $changes }。
 advice-leave-out = 不執行 `{ $line }`
 advice-stop-blocking = 在 { $time } 關閉 broker { $broker }，讓它離開 ISR
 advice-behind = 消費者群組 { $group } 積壓了 { $count } 筆訊息。
@@ -1732,7 +1665,6 @@ verdict-for-the-rest = { $length }（{ $from } 至執行結束）
 verdict-for-often = { $length }（共 { $count } 次，整次執行 { $run }）
 verdict-for-up-to = ，最長 { $length }
 verdict-for-up-to-in-all = ，累計最長 { $length }
-verdict-longest = 最長的一次中斷：{ $cause }
 verdict-more-producers = { $outage }；另有 { $count } 個生產者也曾中斷
 verdict-more-consumers = { $outage }；另有 { $count } 個消費者也曾中斷
 verdict-no-leader = { $partition } 有 { $length } 沒有可用的 leader
@@ -1761,8 +1693,6 @@ verdict-minimum-too-high = 有 partition 的副本數少於 min.insync.replicas
 verdict-run-on = 要看到結果，請用 { $lines } 延長執行。
 verdict-repair-and-run-on = 要恢復並延長執行，請寫入 { $lines }。
 verdict-repair-at-a-risk = 要一次全部恢復並延長執行，請寫入 { $lines }。這可能遺失有風險的訊息。
-verdict-no-acks = { $from }–{ $to } 期間沒有寫入成功
-verdict-no-acks-often = 最長 { $longest } 沒有寫入成功，共 { $times } 次
 verdict-late = { $count } 筆訊息確認過慢，最長 { $longest }
 verdict-kept = Kafka 的 { $count } 項複製保證成立。
 verdict-broken = Kafka 的保證遭違反：{ $guarantee }（{ $times }）。
@@ -1875,28 +1805,16 @@ account-behind-in = 消費者群組 { $group } 在 { $partition } 落後 { $coun
 ## Consumer groups: reasons
 
 account-client = { $node }（{ $library }）
-account-no-offsets-topic = offsets.topic.replication.factor 為 { $factor }，但只有 { $count } 個 broker。所以 Kafka 不會建立 __consumer_offsets，所有消費者群組都沒有協調器。
-account-no-coordinator = 消費者群組從 { $since } 起沒有協調器：存放其 offset 的 { $partition } 沒有可用的 leader。
-account-no-coordinator-until = 消費者群組從 { $since } 到 { $until } 沒有協調器：存放其 offset 的 { $partition } 沒有可用的 leader。
-account-one-replica = 這個 partition 只有一個副本。
-account-too-few-to-commit = 存放消費者群組 offset 的 { $partition } 只有 { $count } 個同步副本，而 min.insync.replicas 為 { $minimum }。所以 offset 提交和再平衡都無法完成。
-account-commits-waited = 協調器把 offset 提交當作訊息存入 { $partition }，而它的高水位從 { $since } 到 { $until } 停滯。
 account-commits-lost = { $node } 在 { $time } 成為協調器。它的 { $partition } 副本缺少最近的提交，所以已提交 offset 是 { $to }，而不是 { $from }。
 account-all-commits-lost = { $node } 在 { $time } 成為協調器。它的 { $partition } 副本中完全沒有這些提交。
 account-commit-failed = { $node } 在 { $time } 提交 offset 失敗：{ $error }。
-account-coordinator-lost = { $node } 在 { $time } 沒有可用的協調器：{ $error }。
 account-session-timed-out = 協調器在 { $key }（{ $timeout }）內沒有收到心跳，於 { $time } 把 { $node } 移出消費者群組。
-account-session-lives = { $node } 停止心跳滿 { $key }（{ $timeout }）之前，它的 partition 不會交給其他成員。
 account-missed-rebalance = { $node } 沒有在 max.poll.interval.ms（{ $timeout }）內參與再平衡，協調器於 { $time } 把它移出消費者群組。
 account-instance-taken = 另一個消費者以 { $node } 的 group.instance.id 加入，取代了它。每個成員都需要自己的 ID。
 account-instance-in-use = { $node } 的 group.instance.id 仍被占用。使用 group.protocol=consumer 時，只有原成員正常關閉或 session 過期，ID 才會釋放。
 account-poll-timed-out = { $node } 超過 max.poll.interval.ms（{ $timeout }）未呼叫 poll，於 { $time } 退出消費者群組。每次 poll 最多傳回 max.poll.records（{ $records }）筆訊息。
 account-rebalancing = 消費者群組從 { $since } 起一直在再平衡。
 account-rebalanced = 消費者群組從 { $since } 到 { $until } 在再平衡。
-account-no-member-ran = 消費者群組沒有正在執行的成員。
-account-no-position = 還沒有成員確定在這個 partition 的讀取位置。
-account-waits-for-commit = { $node } 每次提交 offset 都要等待回應，期間不讀取。
-account-poll-searches = { $node } 的每次 poll 都把逾時時間（{ $timeout }）全部用於尋找協調器，之後最多傳回 max.poll.records（{ $records }）筆訊息。
 account-slow-processing = { $node } 處理每筆訊息需要 { $length }。
 account-commits-at-intervals = { $node } 自動提交 offset，每隔 auto.commit.interval.ms（{ $interval }）最多提交一次。
 account-commits-after-poll = { $node } 處理完一次 poll 的全部訊息後才提交 offset。
@@ -2089,10 +2007,7 @@ txn-although = { $said }，儘管其中 { $count } 筆被重複處理
 txn-within = { $partition }：{ $said }
 txn-sum = 交易：{ $begun } 個中 { $committed } 個已提交
 txn-sum-output = 輸出中有 { $written } 筆（{ $again } 筆重複，{ $missing } 筆缺少）
-txn-no-topic = 叢集的 broker 少於 transaction.state.log.replication.factor，因此 Kafka 不會建立 __transaction_state，交易都無法開始。
-txn-no-coordinator = 從 { $time } 起，{ $partition } 無法寫入，協調器既不能開始也不能結束交易。
 txn-state-lost = { $node } 在 { $time } 成為協調器，但缺少 { $partition } 最新的訊息。
-txn-awaits-markers = 交易在 { $time } 已經決定，但仍有 partition 缺少標記。在此之前，下一個交易無法開始。
 txn-marker-lost = { $node } 在 { $time } 成為 leader，它有該交易的訊息，卻沒有它的標記。
 txn-borrowed = 關於 { $setting }，這個結果依據的是 Java 用戶端的行為，沒有用 { $libraries } 驗證過。
 txn-call-timed-out = 生產者 { $name } 的 { $call } 在 { $time } 擲出 TimeoutException（max.block.ms）
@@ -2114,7 +2029,6 @@ txn-late-write = leader 在 { $time } 附加了這些訊息，此時它們的交
 txn-timed-out = 交易開啟的時間超過了 transaction.timeout.ms（{ $timeout }），協調器在 { $time } 將它中止。這會提升生產者的 epoch，該交易之後的寫入和提交都會被拒絕。
 txn-taken-over = { $time }，另一個 process 申請了同一個 transactional.id。這會中止未結束的交易，並隔離舊的生產者。
 txn-failed = { $node } 在 { $time } 收到 { $error }，交易無法繼續。
-txn-open = offset { $offset } 處有一個未結束的交易，read_committed 讀到那裡就停下。消費者自己回報的 lag 為 0。
 txn-reads-uncommitted = 使用 isolation.level=read_uncommitted 時，無論交易結果如何，消費者都會讀到每筆訊息。
 txn-no-rewind = 一個交易在 { $time } 中止。中止不會讓消費者退回，應用程式也沒有退回，於是下一次提交越過了那些輸入。
 txn-offsets-apart = 該消費者群組分兩步寫入輸出和提交 offset，因此可能只有一步成功。
@@ -2213,13 +2127,10 @@ chart-during = { $what }（{ $start } – { $end }）
 
 ## Charts: panels
 
-chart-active-controller = 活躍控制器
 chart-election = 選舉
 chart-leaders = 各 partition 的 leader
 chart-leaders-more = 另有 { $count } 個 partition 未顯示
 chart-leader-count = 各 broker 領導的 partition 數
-chart-replicas = { $partition } 的副本
-chart-isr = 同步副本（ISR）
 chart-isr-title = 同步副本
 chart-isr-value = { $count }/{ $all }
 chart-minimum = 下限 { $count }
@@ -2307,7 +2218,6 @@ chart-some-of-them = 部分：{ $state }
 chart-many-changes = 頻繁變化
 chart-often-short = 經常不足
 chart-many-transactions = 多個短交易
-chart-offsets = Offset
 chart-producers = 生產者，筆/秒
 chart-producers-more = 另有 { $count } 個未顯示
 chart-brokers = { $count } 個 broker
@@ -2350,7 +2260,6 @@ chart-mixed = { $count } 次變化
 ## Charts: ISR
 
 chart-min-isr = min.insync.replicas
-chart-below-min = 低於 min.insync.replicas：acks=all 無法寫入
 chart-no-leader = 無 leader
 
 ## Charts: offsets
@@ -2358,15 +2267,10 @@ chart-no-leader = 無 leader
 chart-high-watermark = 高水位
 chart-log-end = broker { $id } 的 LEO
 chart-position = { $consumer } 的消費位置
-chart-uncommitted = 未提交
 chart-truncated = 截斷 { $count } 筆
-chart-records = 筆
-chart-committed = 已提交（高水位）
 chart-committed-short = 已提交
 chart-leader-log-end = leader 的 LEO
 chart-read-by = { $consumer } 已讀取
-chart-up-to = 最多 { $count } 筆
-chart-only = 僅 { $brokers }
 chart-mark-lost = 遺失 { $count } 筆
 chart-mark-duplicated = 重複 { $count } 筆
 chart-mark-twice = 重複處理 { $count } 筆
@@ -2417,14 +2321,12 @@ chart-health-well = 正常
 
 ## Charts: consumer groups and retention
 
-chart-groups = 消費者群組
 chart-groups-more = 另有 { $count } 個未顯示
 chart-group = 消費者群組 { $name }
 chart-group-offset = { $group } 提交的 offset
 chart-offset-short = { $group } 的 offset
 chart-offset-and-lag = 已提交 offset { $offset }，lag { $lag }
 chart-no-offset = 沒有已提交 offset
-chart-lag-of = { $group } 的 lag
 chart-mark-skipped = 跳過 { $count } 筆
 chart-mark-repeated = 重複處理 { $count } 筆
 chart-coordinator = 協調器在 broker { $id }
@@ -2436,9 +2338,7 @@ chart-member-at = 成員 { $name } 位於 { $offset }
 chart-no-member = 無成員
 chart-rebalance = 再平衡
 chart-log-start = 日誌起始 offset
-chart-deleted = 已依保留原則刪除
 chart-last-stable = 最後穩定 offset
-chart-undecided = 被未結束的交易擋住
 chart-mark-aborted = { $count } 筆已中止
 chart-mark-hanging = { $count } 筆懸置
 chart-mark-exposed = { $count } 筆未提交卻可見
@@ -4132,7 +4032,6 @@ import-refused = 已略去 `{ $name }`：{ $reason }
 import-differs = 各節點的 `{ $name }` 不同。腳本對所有節點使用 id 最小的節點的值
 import-for-controllers = `{ $name }` 在 broker 上沒有作用。請在控制器上設定
 import-other-cluster = 這部分屬於另一個叢集，或者 id 重複，已略去
-import-other-profile = 已略去這個 profile。要讀取它，請把它寫入 `spring.profiles.active`
 import-unknown-image = Highwater 不認識這個映像檔，也不知道它的預設值。請提供 broker 啟動時寫入日誌的 `KafkaConfig values`
 import-ephemeral = 使用這種儲存空間的 pod 被替換時會遺失資料。要查看後果，請在腳本中加上 `wipe broker`
 import-cut-short = 清單不完整：`{ $topic }` 有 { $all } 個 partition，只列出了 { $listed } 個
@@ -4153,7 +4052,6 @@ import-groups = 從這些檔案無法判斷這個群組會重複讀取或略過�
 import-other-format = Highwater 不能讀取這種格式：{ $name }。請提供由它得到的 `server.properties` 或用戶端設定
 import-own-keys = 這些鍵屬於 Highwater 不認識的 chart 或程式，不知道它們的作用。請提供 `kafka-topics --describe` 的輸出，或程式啟動時寫入日誌的設定
 import-template = 這是範本。請先產生內容：`helm template CHART | highwater drill -`
-import-overlay = 沒有套用這個 overlay。要評估它，請執行 `kubectl kustomize FOLDER | highwater drill -`
 import-layer = 這個檔案可能覆蓋另一個檔案的值，但沒有被套用。請把 `kafka-topics --describe` 的輸出交給 Highwater
 import-unrendered = 這個檔案可能決定結果，但 Highwater 不會套用它。請先產生這些檔案的最終內容：{ $commands }
 import-other-chart = `{ $name }` 只在 chart 的部分版本中有作用，而檔案沒有顯示你安裝的是這些版本。請先用你安裝的版本產生最終內容：{ $command }
@@ -4864,7 +4762,6 @@ life-marked-aborted = 交易被中止，中止標記寫入後，消費者得以�
 
 story-at = { $time }：{ $text }
 story-setting = { $key }（{ $value }）
-story-the-leader = leader（{ $broker }）
 story-a-producer = 某個生產者
 story-unknown = Highwater 無法判斷這段時間在等什麼。
 story-found-leader = { $client } 需要找到新的 leader（{ $broker }）並重試。
@@ -4880,26 +4777,15 @@ story-resumed = 隨後 { $node } 恢復。
 story-healed = 隨後鏈路恢復。
 story-repaired = 隨後 { $node } 恢復正常。
 story-freed = 隨後騰出了空間。
-story-roll = 滾動重啟在 { $time } 開始
-story-likewise = { $first }（{ $others } 與此類似）
-story-more = 另外 { $count } 個
-story-more-records = 另有 { $count } 筆訊息未在此列出。
 story-timing = 這取決於時機：相近的 { $tried } 個時刻裡，有 { $count } 個會這樣。
 story-only-shifts = 去掉 { $lines }，在鄰近的時刻也會出現這種結果。
 story-last-heartbeat = { $time } 的最後一次心跳
 story-last-caught-up = follower 最後一次追上（{ $time }）
 story-requested = 隨後管理員執行了 `{ $action }`。
-story-progress = 在 { $partition } 上，消費者群組已處理了 offset { $position } 之前的訊息，已提交的 offset 是 { $committed }。
 story-heading = 經過
 story-replay = 以下是重放。其中的故障和生產者是假設的，其他故障也可能與日誌相符。
 story-fixed-timeout = 固定的逾時時間
 story-before-timer = 此時 { $setting } 還沒有起作用。
-story-hurried-roll = { $time } 開始滾動重啟，且不等每個 broker 恢復同步
-story-since = { $time } 起：{ $text }
-story-backlog = 這段時間應用傳送了 { $count } 筆訊息，於是排起了隊。
-story-deleted = 此時日誌從 offset { $start } 開始：其中 { $deleted } 筆已按保留策略刪除，{ $kept } 筆仍在。
-story-one-at-a-time = broker 一次只處理一個連線上的一個請求，而一個請求對每個 partition 只帶一個批次（batch.size）。
-story-whole-poll = 一個交易包含一次 poll 的全部內容：最多 max.poll.records（{ $count }）條，每條 { $each }。每次中止後，成員都回到已提交的 offset。
 story-long-transactions = 應用每 { $length } 才提交一次（transaction.interval）。
 
 ## Short names of the harms that `diff` has no text for

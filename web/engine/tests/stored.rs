@@ -120,7 +120,7 @@ fn stored_links_open_at_their_instants() {
 
 #[test]
 fn a_stored_lesson_keeps_every_line() {
-    let lesson = format!("{:?}", highwater_lesson::parse(LESSON).expect("it has no errors"));
+    let lesson = format!("{:?}", Markdown::parse(LESSON).lesson().expect("it has no errors"));
     for line in LESSON.lines().filter(|line| !line.starts_with("```")) {
         let text = line.trim_start_matches(['#', '-', ' ']).replace('"', "\\\"");
         assert!(lesson.contains(&text), "{line} is missing: {lesson}");

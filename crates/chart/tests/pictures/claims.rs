@@ -13,7 +13,7 @@ mod scripts;
 use crate::run;
 use highwater_chart::claims::{Claim, Statement};
 use highwater_chart::{
-    Account, Chart, ClusterPicture, Extras, Lang, Motion, Options, PanelKind, first_partition,
+    Account, Chart, ClusterPicture, Extras, Lang, Motion, Options, first_partition,
 };
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time};
@@ -174,7 +174,9 @@ impl<'a> Evidence<'a> {
         let times = BTreeSet::from_iter(times.filter(|time| *time <= run.now()));
         let mut claims = Vec::new();
         let half = Some((Time(run.now().0 / 4), Time(run.now().0 * 3 / 4)));
-        for (panels, window) in [(vec![], None), (vec![], half), (PanelKind::ALL.to_vec(), None)] {
+        for (panels, window) in
+            [(vec![], None), (vec![], half), (crate::PLAIN_PANELS.to_vec(), None)]
+        {
             let options = Options { partition, panels, window, ..Options::default() };
             let extras = Extras { has_clock: true, is_whole: true, ..Extras::default() };
             let (_, overlay) =
@@ -245,6 +247,8 @@ const FOUND: [u64; 19] = [
     880_198, 880_329, 990_067, 990_455, 990_700, 990_953, 550_447, 550_673, 660_802,
 ];
 
+/// What a label claims is true for the whole time that the label refers to.
+///
 /// `HIGHWATER_SEEDS=1000..2000` tries others.
 #[test]
 fn the_labels_of_random_scripts_are_true() {

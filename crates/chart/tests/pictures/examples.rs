@@ -151,6 +151,8 @@ fn missing_harm(run: &Run, verdict: &str, labels: &[(String, Rect, f64)]) -> Opt
     (!is_named).then(|| format!("no {harms:?}"))
 }
 
+/// No label is smaller than 12 pixels, cut off, or covered by another. The layout doesn't change
+/// while a run plays. `fitted.rs` checks the charts.
 #[test]
 fn no_label_is_small_cut_or_covered_and_nothing_jumps() {
     let examples = presets::all().iter().map(|own| (own.id, own.script(), own.moment(), PAGE));

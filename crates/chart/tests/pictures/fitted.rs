@@ -159,8 +159,13 @@ fn values_follow_the_clock_and_faults_have_handles() {
 fn a_run_in_progress_is_drawn_as_far_as_it_has_come() {
     let (mut run, now) = (Run::new(crate::schedule(FIRST_LOSS)), Time(6_000_000));
     run.advance_to(now, u32::MAX);
-    let picture =
-        Chart::new(run.history(), run.schedule(), &Options::default(), &mut Cache::default());
+    let picture = Chart::with_account(
+        run.history(),
+        run.schedule(),
+        &Account::default(),
+        &Options::default(),
+        &mut Cache::default(),
+    );
     let line = picture.items.iter().find(|it| it.class == Class::HighWatermark).unwrap();
     assert!(
         matches!(&line.shape, Shape::Line(all) if all.last().unwrap().0 == picture.axis.x_of(now))

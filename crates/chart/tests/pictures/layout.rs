@@ -31,7 +31,7 @@ proptest! {
             partition: PartitionId(partition),
             window: window.map(|(from, length)| (Time(from), Time(from + length))),
             language,
-            panels: if has_all { PanelKind::ALL.to_vec() } else { Vec::new() },
+            panels: if has_all { crate::PLAIN_PANELS.to_vec() } else { Vec::new() },
             ..Options::default()
         };
         assert_readable(&examples[example].draw(&options));
@@ -50,7 +50,8 @@ fn a_frame_of_an_embed_is_filled_and_not_exceeded() {
 #[test]
 fn nothing_at_all_is_drawn_calmly() {
     let empty = Example { history: History::default(), ..Example::named("worked-example") };
-    let picture = empty.draw(&Options { panels: PanelKind::ALL.to_vec(), ..Options::default() });
+    let picture =
+        empty.draw(&Options { panels: crate::PLAIN_PANELS.to_vec(), ..Options::default() });
     assert!(picture.height > 0.0 && picture.panel(PanelKind::Offsets).is_none());
     assert!(readout(&empty.history, PartitionId(0), Time(0)).is_none());
 }

@@ -153,3 +153,9 @@ fn assert_readable(picture: &Chart) {
         );
     }
 }
+
+/// The panels that need no account, no consumer groups and only one controller.
+const PLAIN_PANELS: [highwater_chart::PanelKind; 7] = {
+    use highwater_chart::PanelKind::*;
+    [Actions, Leaders, LeaderCount, Replicas, Isr, Offsets, Producers]
+};

@@ -1,7 +1,7 @@
 //! What went wrong has a mark with a label, in every size; and lines say what they are.
 
-use crate::{Example, FIRST_LOSS, SIZES, assert_readable, run, sized, texts};
-use highwater_chart::{Cache, Chart, Class, Options, Rect, Shape, Theme, svg};
+use crate::{Example, FIRST_LOSS, SIZES, assert_readable, sized, texts};
+use highwater_chart::{Chart, Class, Options, Rect, Shape, Theme, svg};
 use highwater_protocol::Time;
 
 /// Each mark as `kind: label`, in the order in which they are drawn. None covers another.
@@ -101,14 +101,6 @@ fn the_marks_of_every_example_add_up_to_its_ledger() {
         }
         assert_eq!(marked, example.lost, "{}", preset.id);
     }
-}
-
-#[test]
-fn without_an_account_nothing_is_called_lost() {
-    let run = run(FIRST_LOSS);
-    let options = Options::default();
-    let picture = Chart::new(run.history(), run.schedule(), &options, &mut Cache::default());
-    assert!(marks(&picture).is_empty());
 }
 
 #[test]

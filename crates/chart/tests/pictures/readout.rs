@@ -79,7 +79,7 @@ fn a_cursor_finds_its_place_in_every_panel() {
     let options = Options {
         window: Some((Time(5_000_000), Time(15_000_000))),
         partition: PartitionId(7),
-        panels: [&PanelKind::ALL[..], &[PanelKind::Overview]].concat(),
+        panels: [&crate::PLAIN_PANELS[..], &[PanelKind::Overview]].concat(),
         ..Options::default()
     };
     let picture = example.draw(&options);
@@ -87,7 +87,10 @@ fn a_cursor_finds_its_place_in_every_panel() {
     assert_eq!(picture.axis.time_at(x), Time(10_000_000));
     assert_eq!(picture.axis.time_at(-5.0), Time(5_000_000));
     let kinds: Vec<PanelKind> = picture.panels.iter().map(|panel| panel.kind).collect();
-    assert_eq!(kinds, [&[PanelKind::Actions, PanelKind::Overview], &PanelKind::ALL[1..]].concat());
+    assert_eq!(
+        kinds,
+        [&[PanelKind::Actions, PanelKind::Overview], &crate::PLAIN_PANELS[1..]].concat()
+    );
     for panel in &picture.panels {
         assert!(picture.plot().contains(&panel.rect), "{:?}", panel.kind);
         assert_eq!((panel.rect.x, panel.rect.right()), (picture.axis.x0, picture.axis.x1));
@@ -127,8 +130,23 @@ fn a_kept_cache_changes_nothing() {
     let mut kept = Cache::default();
     for seconds in (1..=30).step_by(3) {
         let history = until(&example.history, Time(seconds * 1_000_000));
-        let with_kept = Chart::new(&history, &example.schedule, &options, &mut kept);
+        let with_kept = Chart::with_account(
+            &history,
+            &example.schedule,
+            &highwater_chart::Account::default(),
+            &options,
+            &mut kept,
+        );
         let fresh = &mut Cache::default();
-        assert_eq!(with_kept, Chart::new(&history, &example.schedule, &options, fresh));
+        assert_eq!(
+            with_kept,
+            Chart::with_account(
+                &history,
+                &example.schedule,
+                &highwater_chart::Account::default(),
+                &options,
+                fresh
+            )
+        );
     }
 }

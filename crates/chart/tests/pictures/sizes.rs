@@ -66,10 +66,11 @@ fn each_panel_is_drawn_on_request_and_few_without() {
             example.draw(&Options { panels, ..Options::default() }).panels.iter().map(|it| it.kind),
         )
     };
-    for kind in PanelKind::ALL.into_iter().chain([PanelKind::Overview, PanelKind::Controllers]) {
+    for kind in crate::PLAIN_PANELS.into_iter().chain([PanelKind::Overview, PanelKind::Controllers])
+    {
         assert_eq!(kinds(vec![kind]), [kind]);
     }
-    assert_eq!(kinds(PanelKind::ALL.to_vec()), PanelKind::ALL);
+    assert_eq!(kinds(crate::PLAIN_PANELS.to_vec()), crate::PLAIN_PANELS);
     assert!(!kinds(Vec::new()).contains(&PanelKind::Producers));
 }
 

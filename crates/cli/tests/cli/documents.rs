@@ -179,6 +179,9 @@ fn calls_print_what_is_shown() {
     assert!(calls >= 3, "README and docs/reference/json.md show calls");
 }
 
+/// Each error in a script is reported with its position, and the first error doesn't hide the
+/// others. A panic is always a bug.
+///
 /// The same for the documents of `tests/calls`, which are tests of the tool's commands.
 #[test]
 fn commands_do_what_their_tests_show() {

@@ -204,7 +204,8 @@ fn lessons(list: &Path) -> String {
             && name[at..] == ending
         {
             let text = fs::read_to_string(&path).expect("it is text");
-            let title = highwater_lesson::parse(&text).expect("it is a lesson").title;
+            let title =
+                highwater_lesson::Markdown::parse(&text).lesson().expect("it is a lesson").title;
             links += &format!("\n{number}. [{title}]({name})");
         }
     }

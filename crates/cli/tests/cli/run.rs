@@ -10,6 +10,7 @@ fn json(arguments: &str, script: &str) -> Value {
     serde_json::from_str(&outcome.stdout).expect("it writes JSON")
 }
 
+/// Replaying a run to any instant gives the state that the history recorded for that instant.
 #[test]
 fn world_and_history_agree() {
     let agree = |file: &str, script: &str| {

@@ -186,6 +186,8 @@ fn where_nothing_can_be_judged_it_says_what_to_change() {
     }
 }
 
+/// `highwater test` sends signals only to processes that it started, and stops them before it
+/// exits.
 #[test]
 fn ctrl_c_ends_the_program_and_all_that_it_started_and_nothing_else() {
     let folder = Folder::with("a.hw", CLUSTER);

@@ -140,13 +140,6 @@ impl Advisor {
         advisor
     }
 
-    /// The same without the reasons. It runs the plan again to find them.
-    pub fn from_figures(text: &str, plan: &Plan, before: Figures) -> Advisor {
-        let mut run = Run::recording(plan.schedule.clone(), Recording::History);
-        run.finish();
-        Advisor::from_reasons(text, plan, before, &Why::new(&run))
-    }
-
     pub fn advice(&self) -> &[Advice] {
         &self.advice
     }
@@ -173,12 +166,6 @@ impl Advisor {
     /// How many harms were looked at, and how many there are.
     pub fn progress(&self) -> (usize, usize) {
         (self.current, self.advice.len())
-    }
-
-    /// Whether every single change against the first harm was tried. From then on its
-    /// [`fix`](Advice::fix) no longer changes.
-    pub fn knows_fix(&self) -> bool {
-        self.current > 0 || self.in_pairs || self.waiting.is_empty()
     }
 
     /// Does the work of about this many simulated events.

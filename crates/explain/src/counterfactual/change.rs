@@ -22,8 +22,6 @@ pub enum Change {
     },
     /// `retries` of a producer without a limit, which is the default since 2.1.
     Retries { producer: String },
-    /// `request.timeout.ms=5s` for a producer: it asks elsewhere sooner if there is no response.
-    RequestTimeout { producer: String },
     /// `replica.lag.time.max.ms=10s` for all brokers: a follower that hangs leaves the ISR sooner.
     ReplicaLag,
     /// `min.insync.replicas` of a topic, throughout.
@@ -179,7 +177,6 @@ impl Change {
             Change::Acks { producer, .. }
             | Change::Idempotence { producer, acks: false }
             | Change::Retries { producer }
-            | Change::RequestTimeout { producer }
             | Change::Setting { of: Owner::Producer(producer), .. } => {
                 edit::set_on_producer(text, producer, key, &value)
             }
@@ -276,7 +273,6 @@ impl Change {
             Change::Acks { acks, .. } => ("acks", acks.to_string()),
             Change::Idempotence { .. } => ("enable.idempotence", "true".to_owned()),
             Change::Retries { .. } => ("retries", "2147483647".to_owned()),
-            Change::RequestTimeout { .. } => ("request.timeout.ms", "5s".to_owned()),
             Change::ReplicaLag => ("replica.lag.time.max.ms", "10s".to_owned()),
             Change::MinInsyncReplicas { value, .. } => ("min.insync.replicas", value.to_string()),
             Change::UncleanLeaderElection { enable, .. } => {
@@ -337,7 +333,6 @@ impl Change {
             Change::Acks { producer, .. }
             | Change::Idempotence { producer, .. }
             | Change::Retries { producer }
-            | Change::RequestTimeout { producer }
             | Change::Setting { of: Owner::Producer(producer), .. } => {
                 Some((Thing::Producer, producer))
             }

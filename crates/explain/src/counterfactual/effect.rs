@@ -29,29 +29,6 @@ impl AdviceWriter<'_> {
         written.collect::<Vec<_>>().join(separator)
     }
 
-    /// What changes made with the schedule had for effect, by the figures of the runs before and
-    /// after. The harm that they are against comes first, then what got worse, then the latency.
-    pub fn effect(
-        &self,
-        changes: &[Change],
-        harm: Harm,
-        (before, after): (&Figures, &Figures),
-    ) -> String {
-        let texts = texts(self.lang).advice;
-        let own =
-            measure(harm, before).map(|measure| before.tally.row(&after.tally, measure, self.lang));
-        let own = own.map_or_else(
-            || [before, after].map(|side| self.amount(harm, side.amount(harm))).join(" → "),
-            |row| format!("{} {}", row.name, row.cells.join(" → ")),
-        );
-        // What an operator does is a sentence of its own.
-        let what = match changes.iter().any(|change| change.conduct(self.lang).is_some()) {
-            true => texts.effect_change.to_owned(),
-            false => self.joined(changes, texts.effect_also),
-        };
-        texts.result(&what, &own) + &self.side_effects(harm, before, after).concat()
-    }
-
     /// Whether no other topic or client has such a setting.
     fn is_only_one(&self, change: &Change) -> bool {
         match change.whose() {

@@ -264,11 +264,6 @@ impl Figures {
     pub fn leaderless(&self) -> Micros {
         self.partitions.iter().fold(Micros::ZERO, |sum, partition| sum + partition.leaderless)
     }
-
-    /// Time without progress for acks=all, of all partitions together.
-    pub fn stalled(&self) -> Micros {
-        self.partitions.iter().fold(Micros::ZERO, |sum, partition| sum + partition.stalled)
-    }
 }
 
 fn left_to_repeat(run: &Run, group: &GroupHistory) -> u64 {

@@ -1,6 +1,6 @@
 //! The kinds of harm that advice is about, by their names in the JSON.
 
-use highwater_sim::ledger::harms::{Kind, Owner};
+use highwater_sim::ledger::harms::Kind;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum HarmKind {
@@ -94,9 +94,5 @@ impl HarmKind {
     /// Whether it is measured in time, not in records.
     pub fn is_time(self) -> bool {
         self.kind().is_time()
-    }
-
-    pub fn is_of_group(self) -> bool {
-        self.kind().owner() == Owner::Group
     }
 }

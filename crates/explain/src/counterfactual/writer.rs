@@ -19,11 +19,6 @@ pub struct AdviceWriter<'a> {
 }
 
 impl AdviceWriter<'_> {
-    /// The harm, then what helps with its price, then what does not; a sentence or two a line.
-    pub fn advice(&self, advice: &Advice) -> Vec<String> {
-        self.advice_for(advice, 0)
-    }
-
     /// The same for advice that stands for so many others; see [`super::grouped`].
     pub fn advice_for(&self, advice: &Advice, others: usize) -> Vec<String> {
         let texts = texts(self.lang).advice;

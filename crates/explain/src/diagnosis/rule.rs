@@ -222,20 +222,9 @@ impl Rule {
             | WorkedOn { .. }
             | InstanceTaken { .. }
             | InstanceInUse { .. } => Rule::Unlisted,
-            NoOffsetsTopic { .. }
-            | NoCoordinator { .. }
-            | TooFewToCommit { .. }
-            | CommitsWaited { .. }
-            | CommitFailed { .. }
-            | CoordinatorLost { .. }
-            | MemberSessionLives { .. }
-            | Rebalanced { .. }
-            | NoMemberRan
-            | NoPosition
-            | WaitsForCommit { .. }
-            | PollSearches { .. }
-            | Resumed { .. }
-            | ResumedBelow { .. } => return None,
+            CommitFailed { .. } | Rebalanced { .. } | Resumed { .. } | ResumedBelow { .. } => {
+                return None;
+            }
         })
     }
 
@@ -259,12 +248,7 @@ impl Rule {
             | UnstableOffsets { .. }
             | StopsAtGap { .. }
             | PollDropped => Rule::Unlisted,
-            NoTransactionsTopic
-            | NoTransactionCoordinator { .. }
-            | AwaitsMarkers { .. }
-            | DecidedByNext { .. }
-            | TransactionFailed { .. }
-            | OpenTransaction { .. } => return None,
+            DecidedByNext { .. } | TransactionFailed { .. } => return None,
         })
     }
 

@@ -154,34 +154,8 @@ impl Sentences {
             SentAgain { producer, idempotent: true } => t.sent_again(&say(producer), records),
             SentAgain { producer, .. } => t.sent_again_unnoticed(&say(producer), records),
             BelowPosition { position, end } => t.below_position(&say(position), &say(end)),
-            TooFewInSync { isr, .. } if isr.is_empty() => t.none_in_sync.to_owned(),
-            TooFewInSync { isr, minimum } => {
-                let (members, count) = (self.names().nodes(isr), isr.len().to_string());
-                match self.has_partitions {
-                    true => t.too_few_in(&members, &say(minimum), &count, &say(&subject.partition)),
-                    false => t.too_few(&members, &say(minimum), &count),
-                }
-            }
-            NoLeader { since, until: None } => t.no_leader(&say(&subject.partition), &say(since)),
-            NoLeader { since, until } => {
-                t.no_leader_until(&say(&subject.partition), &say(since), &say(until))
-            }
-            TooFewForAcks { acks, isr } => {
-                nodes(GistTexts::too_few_for_acks, isr, &acks.to_string())
-            }
             DependsOn(risk) => self.depends_on(risk, records),
             NoController { down, of } => self.no_controller(down, *of),
-            CutOff { client } => t.cut_off(&say(client)),
-            Unanswered { broker, timeout } if self.missing.contains(&"request.timeout.ms") => {
-                nodes(GistTexts::waited_for_response, &[*broker], timeout)
-            }
-            Unanswered { broker, timeout } => nodes(GistTexts::unanswered, &[*broker], timeout),
-            FetchUnanswered { broker, timeout } => {
-                nodes(GistTexts::fetch_unanswered, &[*broker], timeout)
-            }
-            LeaderGone { replaced: None } => t.leader_gone.to_owned(),
-            LeaderGone { replaced } => t.leader_gone_until(&say(replaced)),
-            WaitedFor { replicas } => t.waited_for(&self.again(gist, replicas)),
             LeaderMoved { leader, time } => t.leader_moved(&one(leader), &say(time)),
             FirstEligible { leader } => t.first_eligible(&one(leader)),
             NobodyInSync { others } if others.is_empty() => t.nobody_in_sync.to_owned(),

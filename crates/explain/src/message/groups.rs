@@ -108,20 +108,6 @@ impl Sentences {
         let key = reason.settings.first().map_or("", |setting| setting.key);
         let time = &say(&reason.time);
         match because {
-            NoOffsetsTopic { brokers } => t.no_offsets_topic(setting, &say(&brokers)),
-            NoCoordinator { offsets, since, until, replicas } => {
-                let said = match until {
-                    Some(_) => t.no_coordinator_until(&say(&offsets), &say(&since), &say(&until)),
-                    None => t.no_coordinator(&say(&offsets), &say(&since)),
-                };
-                if replicas == 1 { super::join(&said, t.one_replica) } else { said }
-            }
-            TooFewToCommit { offsets, in_sync } => {
-                t.too_few_to_commit(&say(&offsets), &say(&in_sync), setting)
-            }
-            CommitsWaited { offsets, since, until } => {
-                t.commits_waited(&say(&offsets), &say(&since), &say(&until))
-            }
             CommitsLost { offsets, coordinator, to: None, .. } => {
                 t.all_commits_lost(&say(&coordinator), time, &say(&offsets))
             }
@@ -129,11 +115,7 @@ impl Sentences {
                 t.commits_lost(&say(&coordinator), time, &say(&offsets), &say(&from), &say(&to))
             }
             CommitFailed { member, error } => t.commit_failed(&say(&member), time, &say(&error)),
-            CoordinatorLost { member, error } => {
-                t.coordinator_lost(&say(&member), time, &say(&error))
-            }
             SessionTimedOut { member } => t.session_timed_out(&say(&member), time, key, setting),
-            MemberSessionLives { member } => t.session_lives(&say(&member), key, setting),
             MissedRebalance { member } => t.missed_rebalance(&say(&member), time, setting),
             InstanceTaken { member } => t.instance_taken(&say(&member)),
             InstanceInUse { member } => t.instance_in_use(&say(&member)),
@@ -143,12 +125,6 @@ impl Sentences {
             }
             Rebalanced { since, until: None } => t.rebalancing(&say(&since)),
             Rebalanced { since, until } => t.rebalanced(&say(&since), &say(&until)),
-            NoMemberRan => t.no_member_ran.to_owned(),
-            NoPosition => t.no_position.to_owned(),
-            WaitsForCommit { member } => t.waits_for_commit(&self.with_library(member)),
-            PollSearches { member, timeout } => {
-                t.poll_searches(&self.with_library(member), &say(&timeout), setting)
-            }
             SlowProcessing { member, each } => t.slow_processing(&say(&member), &say(&each)),
             CommitsAtIntervals { member } => {
                 t.commits_at_intervals(&self.with_library(member), setting)

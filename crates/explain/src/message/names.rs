@@ -122,16 +122,6 @@ impl Names {
         }
     }
 
-    /// A node where there is little room: a client by its bare name, cut if need be.
-    pub fn short(&self, node: NodeId) -> String {
-        let client = name_in(&self.consumers, node).or_else(|| name_in(&self.producers, node));
-        let name = client.map_or_else(|| self.label(node), str::to_owned);
-        match name.char_indices().nth(10) {
-            Some((cut, _)) => format!("{}…", &name[..cut]),
-            None => name,
-        }
-    }
-
     /// The bare name of the producer in a node.
     pub(super) fn producer_name(&self, node: NodeId) -> &str {
         name_in(&self.producers, node).unwrap_or("?")

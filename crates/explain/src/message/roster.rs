@@ -141,10 +141,4 @@ impl Roster {
         let name = own.and_then(|(_, names)| names.get(usize::from(dir)));
         name.map_or(DEFAULT_LOG_DIR, String::as_str)
     }
-
-    /// The producers and the consumers, each in the order of the schedule.
-    pub fn clients(&self) -> (Vec<NodeId>, Vec<NodeId>) {
-        let ids = |list: &[(NodeId, String)]| list.iter().map(|(id, _)| *id).collect();
-        (ids(&self.producers), ids(&self.consumers))
-    }
 }

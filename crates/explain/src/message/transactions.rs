@@ -25,12 +25,9 @@ impl Sentences {
         let (setting, time) =
             (&reason.settings.first().map(value).unwrap_or_default(), &say(&reason.time));
         match because {
-            NoTransactionsTopic => t.no_topic.to_owned(),
-            NoTransactionCoordinator { state, .. } => t.no_coordinator(&say(&state), time),
             StateLost { state, coordinator } => {
                 t.state_lost(&say(&coordinator), time, &say(&state))
             }
-            AwaitsMarkers { .. } => t.awaits_markers(time),
             MarkerLost { leader } => t.marker_lost(&say(&leader), time),
             MarkerSkipped { coordinator, partition } => {
                 t.marker_skipped(time, &say(&partition), &say(&coordinator))
@@ -50,7 +47,6 @@ impl Sentences {
             TransactionTimedOut => t.timed_out(time, setting),
             TakenOver => t.taken_over(time),
             TransactionFailed { client, error } => t.failed(&say(&client), time, &say(&error)),
-            OpenTransaction { offset, .. } => t.open(&say(&offset)),
             ReadsUncommitted => t.reads_uncommitted.to_owned(),
             NoRewind => t.no_rewind(time),
             OffsetsApart => t.offsets_apart.to_owned(),

@@ -20,21 +20,11 @@ use highwater_sim::Run;
 pub struct Sentences {
     names: Names,
     features: Features,
-    /// Settings that the release doesn't have.
-    pub(super) missing: Vec<&'static str>,
-    /// Whether there is more than one partition.
-    pub(super) has_partitions: bool,
 }
 
 impl Sentences {
     pub fn new(run: &Run, lang: Lang) -> Sentences {
-        let (features, omitted) = (run.schedule().features, &run.schedule().environment.omitted);
-        Sentences {
-            names: Names::new(run, lang),
-            features,
-            missing: omitted.not_in_release.clone(),
-            has_partitions: run.history().partitions.len() > 1,
-        }
+        Sentences { names: Names::new(run, lang), features: run.schedule().features }
     }
 
     pub fn names(&self) -> &Names {
@@ -50,18 +40,8 @@ impl Sentences {
         self.names.texts
     }
 
-    /// The whole explanation, a sentence each: what happened, the reason, then how it came
-    /// about.
-    pub fn explanation(&self, explanation: &Explanation) -> Vec<String> {
-        self.explained(explanation, &[], None)
-    }
-
-    /// The same for several subjects.
-    pub fn group(&self, Group { explanation, values }: &Group) -> Vec<String> {
-        self.explained(explanation, values, None)
-    }
-
-    /// The same, and for a harm with the reason that the diagnosis has.
+    /// The whole explanation, a sentence each: what happened, the reason, then how it came about.
+    /// A harm has the reason that the diagnosis gives.
     pub fn diagnosed(&self, why: &Why<'_>, Group { explanation, values }: &Group) -> Vec<String> {
         let reason = StoryWriter::new(why, self).reason_for_subject(&explanation.subject);
         self.explained(explanation, values, reason)

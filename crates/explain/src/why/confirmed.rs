@@ -26,7 +26,12 @@ impl Why<'_> {
         let client = subject.what.client();
         let client =
             client.and_then(|it| self.run.producer_index(it).or(self.run.consumer_index(it)));
-        subject.what.group().map(|it| it.0.into()).or(client).is_none_or(|it| it == usize::from(index))
+        subject
+            .what
+            .group()
+            .map(|it| it.0.into())
+            .or(client)
+            .is_none_or(|it| it == usize::from(index))
     }
 
     /// `None` if no trial was about the subject.

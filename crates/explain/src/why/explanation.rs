@@ -60,8 +60,11 @@ impl Explanation {
     }
 
     pub fn rules(&self) -> Vec<&'static str> {
-        let rules = self.reasons.iter().flat_map(|reason| reason.because.rules(&self.features));
-        each_once(rules.copied())
+        each_once(self.reasons.iter().flat_map(|reason| {
+            let waits = reason.phase().into_iter().flat_map(|told| &told.phase.chain);
+            let of_waits = waits.flat_map(|wait| super::rules::of_wait(wait.kind, &self.features));
+            reason.because.rules(&self.features).iter().chain(of_waits).copied()
+        }))
     }
 
     pub fn references(&self) -> Vec<Reference> {
@@ -290,26 +293,6 @@ named! {
         CameBack { broker: NodeId, started: Option<Time>, unfenced: Option<Time> },
         /// What was in the way ended.
         Recovered(Fault),
-        /// Members of the ISR had less than the leader (R4.3).
-        HeldBy { replicas: Vec<(NodeId, Offset)> },
-        /// Members of the ISR whose fetches did not reach the leader (R4.7).
-        UnheardOf { replicas: Vec<NodeId> },
-        /// A member of the ISR that has not fetched in this leader epoch yet (R4.5).
-        NotFetchedYet { replica: NodeId, leader: NodeId, epoch: LeaderEpoch },
-        /// A member of the ISR that had been fenced before: nobody but its leader puts it out
-        /// (R5.1).
-        FencedMember { replica: NodeId, since: Time },
-        /// A replica outside the ISR that was caught up just now counts too (R4.4); it had nothing
-        /// from `offset` on, as far as the leader knew.
-        OutsiderHolds { replica: NodeId, leader: NodeId, caught_up: Time, offset: Offset },
-        /// The ISR was smaller than the minimum, so the high watermark did not move (R4.2).
-        BelowMinIsr { isr: Vec<NodeId> },
-        /// Writes to the leader's other partitions waited on the same connection (R2.1).
-        OthersWaited { leader: NodeId },
-        /// The same, seen from such a write: it waited behind one to this partition.
-        QueuedBehind { partition: PartitionId, leader: NodeId },
-        /// It moved on when the ISR changed.
-        MovedOnWithIsr { isr: Vec<NodeId>, time: Time },
         /// The leader told where its own epoch ended, and the follower cuts what lies beyond
         /// (R3.6).
         Diverged {
@@ -336,37 +319,16 @@ named! {
         HadOnce { leader: NodeId, time: Time, to: Offset },
         /// Nothing forces a log to the disk before it is acknowledged (R8.1).
         Unflushed { replica: NodeId },
-        /// The leader refuses acks=all while the ISR is smaller than the minimum (R2.3).
-        IsrTooSmall { leader: NodeId, isr: Vec<NodeId> },
         /// The ISR has been so since a change.
         IsrSince { isr: Vec<NodeId>, time: Time },
         /// The partition had no leader.
         NoLeader { since: Time, until: Option<Time> },
-        /// The controller kept a leader that did not work, until it `replaced` it by another one or
-        /// by none.
-        LeaderGone { leader: NodeId, replaced: Option<Time> },
-        /// The run ended before the session of a broker that had failed.
-        SessionNotOver { broker: NodeId },
-        /// A broker answered that it does not lead.
-        NotLeading { broker: NodeId },
         /// The leader had changed.
         LeaderMoved { leader: Option<NodeId>, time: Time },
-        /// The connection to a broker was lost.
-        ConnectionLost { broker: NodeId },
-        /// A client that doesn't return to its bootstrap brokers knew only these, which were down.
-        KnewOnly { client: NodeId, brokers: Vec<NodeId> },
-        /// A broker did not answer in time.
-        Unanswered { broker: NodeId },
-        /// The leader has the batch, and the high watermark did not reach it in time (R2.8).
-        NotCommittedInTime { leader: NodeId, base: Offset },
-        /// The batch does not continue what the leader has of the producer (R2.21).
-        SequenceGap { leader: NodeId },
         /// Records are given up after this long, whatever happens to them (R2.34).
         DeliveryTimeout { producer: NodeId },
         /// The error is final: the producer does not try again.
         NoRetry { producer: NodeId, error: ErrorCode },
-        /// The high watermark stood still.
-        HighWatermarkStood { at: Offset, from: Time },
         /// The log was cut below the consumer's position (R9.6).
         CutBelowPosition { position: Offset, end: Offset },
         /// There is no such offset, and the policy says where to go on (R9.7).
@@ -385,8 +347,6 @@ named! {
         },
         /// Who appended them had been deposed, and did not know it (R2.2).
         Deposed { leader: NodeId, since: Time },
-        /// The leader's process had not come up yet (R6.8).
-        LeaderStarting { leader: NodeId },
         /// By whom they were acknowledged, with which acks, and who was in sync then.
         AcknowledgedBy { acks: Acks, time: Time, until: Time, isr: Vec<NodeId> },
         /// acks=all asks for no more than the minimum.
@@ -414,19 +374,12 @@ named! {
         StillAt { replica: NodeId },
         /// The same for a member of the ISR, whose log has diverged from the leader's.
         DivergedCopy { replica: NodeId },
-        /// The number of records that had not reached the leader's log when the run ended.
-        NotAppendedYet { records: u64 },
         /// No log ever had them; with acks=0 nobody looks (R2.6).
         NeverAppended { producer: NodeId },
         /// The same records were appended again by a retry.
         AppendedTwice { times: Vec<(Time, Offset)> },
         /// Without idempotence a broker does not recognise a batch (R2.20).
         NotIdempotent { producer: NodeId },
-        /// How long the slowest record took to reach the leader's log, and to be acknowledged from
-        /// there.
-        Waited { before: Micros, after: Micros },
-        /// Attempts failed, and the producer tried again.
-        TriedAgain { producer: NodeId, error: ErrorCode, batches: u64 },
         /// An administrator asked.
         Asked,
         /// The replicas to be added are in the ISR, so the reassignment is complete (R6.40).
@@ -438,8 +391,6 @@ named! {
         /// ZooKeeper's controller removed the leader from the ISR first, and elected another one in
         /// a second step (R7.4).
         ElectionFollows { isr: Vec<NodeId> },
-        /// The producer waits for more replicas than the ISR has (up to 0.8.2, R7.10).
-        TooFewForAcks { acks: Acks, isr: Vec<NodeId> },
         /// `send` got no metadata or memory in time (R2.34).
         SendBlocked { producer: NodeId },
         /// What the fate of records depends on.
@@ -453,8 +404,6 @@ named! {
         NeedsLogDir { broker: NodeId },
         /// Truncation doesn't find every difference between two logs (R3.18).
         DifferenceUnnoticed { by_epochs: bool },
-        /// A consumer's position, and how far the partition was committed.
-        Unread { position: Offset, high_watermark: Offset },
         /// The consumer went on from its position, above other records than it had read (R9.6).
         PositionKept { position: Offset },
         /// Retention had moved the start of the log to this offset (R8.13).
@@ -479,8 +428,6 @@ named! {
         MinimumRaised,
         /// The leader committed records with the minimum from before that (R1.12).
         OldMinimum { leader: NodeId },
-        /// `min.insync.replicas` was lowered far enough, which by itself commits nothing (R4.1).
-        MinimumLowered,
         /// The administrator set `min.insync.replicas`, and that empties the ELR (R6.34).
         ElrCleared,
         /// A write found no room; the logs stay (R8.14).

@@ -2,6 +2,22 @@
 
 use super::{Because, JoinRule, Unclean};
 use highwater_protocol::config::Features;
+use highwater_sim::waits::WaitKind;
+
+/// The rules of the protocol that make a node wait, by their ids in `docs/protocol`.
+pub(super) fn of_wait(kind: WaitKind, features: &Features) -> &'static [&'static str] {
+    match kind {
+        WaitKind::Followers => &["R4.3"],
+        WaitKind::RecentFollowers => &["R4.4"],
+        WaitKind::MinIsr if features.high_watermark_frozen_below_min_isr => {
+            &["R2.3", "R2.4", "R4.2"]
+        }
+        WaitKind::MinIsr => &["R2.3", "R2.4"],
+        WaitKind::BrokerSession | WaitKind::NewBrokerSession if features.kraft => &["R6.5"],
+        WaitKind::BrokerSession | WaitKind::NewBrokerSession => &["R7.1"],
+        _ => &[],
+    }
+}
 
 impl Because {
     /// The rules of the protocol behind it, by their ids in `docs/protocol`.
@@ -20,8 +36,6 @@ impl Because {
             UncleanRestart { .. } => &["R6.7"],
             LogDirLost { .. } => &["R8.10"],
             SessionLives { .. } => &["R6.6"],
-            SessionNotOver { .. } if features.kraft => &["R6.5"],
-            SessionNotOver { .. } => &["R7.1"],
             Candidates { .. } if features.kraft => &["R6.11", "R6.12"],
             NoElr => &["R6.11", "R6.29"],
             LongestLog { .. } => &["R6.12"],
@@ -43,8 +57,7 @@ impl Because {
             FencedJoins { .. } => &["R5.11"],
             StaleProposal { .. } | RefusedBecause { .. } => &["R5.22", "R5.25"],
             CameBack { .. } if !features.kraft => &["R7.1"],
-            CameBack { .. } | LeaderStarting { .. } => &["R6.8"],
-            FencedMember { .. } => &["R5.1", "R6.5"],
+            CameBack { .. } => &["R6.8"],
             _ => self.rules_of_records(features),
         }
     }
@@ -53,13 +66,8 @@ impl Because {
     fn rules_of_records(&self, features: &Features) -> &'static [&'static str] {
         use Because::*;
         match self {
-            HeldBy { .. } => &["R4.3"],
-            UnheardOf { .. } => &["R4.7"],
-            NotFetchedYet { .. } => &["R4.5"],
-            OutsiderHolds { .. } => &["R4.4"],
             NotCounted { .. } => &["R4.3", "R4.6"],
             ProposalForgotten { .. } => &["R1.10", "R4.6"],
-            BelowMinIsr { .. } => &["R4.2"],
             Diverged { .. } => &["R3.6", "R3.15"],
             CutAtHighWatermark { .. } | AskedEpochEnd { .. } if !features.truncates_on_fetch => {
                 &["R3.18", "R7.11"]
@@ -72,19 +80,14 @@ impl Because {
             Unflushed { .. } => &["R8.1"],
             CutBelowPosition { .. } if features.consumers_check_positions => &["R9.6"],
             CutBelowPosition { .. } => &["R9.7"],
-            IsrTooSmall { .. } => &["R2.3", "R2.4"],
             SmallIsrIsEnough { .. } => &["R2.7"],
-            SequenceGap { .. } => &["R2.21"],
-            NotCommittedInTime { .. } => &["R2.8"],
             DeliveryTimeout { .. } => &["R2.34"],
-            KnewOnly { .. } => &["R2.43"],
             GoesOnAt { parted: true, .. } => &["R9.6"],
             OutOfRange { .. } | GoesOnAt { .. } | NoResetPolicy => &["R9.7"],
             AcknowledgedBy { .. } | NeverAppended { .. } => &["R2.6"],
             NotIdempotent { .. } => &["R2.20"],
             Deposed { .. } => &["R2.2"],
             ElectionFollows { .. } => &["R7.4"],
-            TooFewForAcks { .. } => &["R7.10"],
             AheadOfLeader { .. } => &["R7.11"],
             DiskFull { .. } => &["R8.14"],
             LogsRecovered { .. } => &["R8.4"],
@@ -112,8 +115,7 @@ impl Because {
             Because::SessionEnded { .. } | Because::SessionLives { .. } if features.kraft => &[631],
             Because::LogDirLost { .. } => &[858],
             Because::UncleanRestart { .. } if features.eligible_leader_replicas => &[966],
-            Because::BelowMinIsr { .. }
-            | Because::EntersElr { .. }
+            Because::EntersElr { .. }
             | Because::RemovedInElr { .. }
             | Because::NoElr
             | Because::UncleanAllowed { by: Unclean::LastKnownLeader, .. } => &[966],
@@ -130,7 +132,7 @@ impl Because {
             Because::Group(because) => because.kips(),
             Because::Transaction(because) => because.kips(),
             Because::DifferenceUnnoticed { by_epochs: false } => &[101],
-            Because::NotIdempotent { .. } | Because::SequenceGap { .. } => &[98],
+            Because::NotIdempotent { .. } => &[98],
             _ => &[],
         }
     }

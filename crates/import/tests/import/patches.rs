@@ -135,6 +135,8 @@ fn a_pod_is_replaced_only_if_its_data_is_on_a_claim() {
     }
 }
 
+/// A patch never recreates a topic. It replaces a node only if that node's data is known to be on
+/// persistent storage.
 #[test]
 fn no_topic_is_replaced() {
     let cluster = |version: &str| {

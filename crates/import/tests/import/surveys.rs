@@ -206,6 +206,7 @@ pub fn within(folder: &str, files: &Files) -> Files {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(highwater_testing::cases(150)))]
 
+    /// Adding other setups to a folder never removes a finding about a setup.
     #[test]
     fn joining_setups_removes_no_finding(
         all in prop::collection::vec((setups(), any::<bool>()), 2..4)
@@ -281,6 +282,8 @@ proptest! {
         }
     }
 
+    /// After a patch, no failure does more harm to an existing topic than before.
+    ///
     /// The topics exist whether or not the patch was made with their listing.
     #[test]
     fn no_failure_stops_more_of_the_existing_topics_after_a_patch(

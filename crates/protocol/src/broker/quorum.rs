@@ -62,11 +62,6 @@ impl Broker {
         self
     }
 
-    /// The active controller as far as the broker knows; `None` without a quorum.
-    pub fn active_controller(&self) -> Option<NodeId> {
-        self.quorum.as_ref()?.leader
-    }
-
     /// A controller that is not the leader refused a fetch and named the leader, if it knows it.
     pub(super) fn leader_told(&mut self, response: &RaftResponse, out: &mut Outbox) {
         let Some(quorum) = &mut self.quorum else { return };

@@ -195,14 +195,6 @@ impl ProducerStates {
                 || producer.epoch == it.producer_epoch && it.open.is_some()
         })
     }
-
-    /// Builds the state anew from a log that was truncated (R2.22).
-    pub fn rebuild<'a>(&mut self, records: impl Iterator<Item = &'a RecordBatch>) {
-        *self = ProducerStates::default();
-        for batch in records {
-            self.update(batch);
-        }
-    }
 }
 
 #[cfg(test)]

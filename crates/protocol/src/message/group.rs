@@ -114,14 +114,6 @@ impl GroupRequest {
         }
     }
 
-    /// Whether the sender leaves the group, in either protocol.
-    pub fn leaves(&self) -> bool {
-        match &self.call {
-            MemberCall::Report(_) => self.generation < 0,
-            call => matches!(call, MemberCall::Leave),
-        }
-    }
-
     /// A response that holds nothing but an error code.
     pub fn refusal(&self, error: ErrorCode) -> GroupResponse {
         GroupResponse { error, generation: NO_GENERATION, answer: GroupAnswer::empty(&self.call) }

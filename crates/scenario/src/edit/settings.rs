@@ -98,15 +98,6 @@ pub fn set_end(text: &str, end: Time) -> String {
     }
 }
 
-/// Takes a setting from a producer, so that its default holds.
-pub fn unset_on_producer(text: &str, name: &str, key: &str) -> String {
-    edit(text, |script| {
-        let places = places(script.statements(), Place::of_producer, name);
-        let settings = places.filter_map(|place| place.get(key));
-        settings.map(|setting| without_words(text, setting.span().range())).collect()
-    })
-}
-
 /// Gives a topic a setting from its creation to the end: what changes it later, there or for the
 /// whole cluster, goes.
 pub fn set_on_topic(text: &str, name: &str, key: &str, value: &str) -> String {

@@ -97,6 +97,8 @@ fn add_up(case: &Case, claims: &mut Claims) {
     counts_add_up(case, story, &harms, impact, claims);
 }
 
+/// The steps never add up to more than the harm in the first line. Anything that makes up at least
+/// a tenth of that harm gets a step.
 #[test]
 fn the_steps_add_up_to_the_headline() {
     for_generated(script, 2, add_up);
@@ -118,6 +120,8 @@ fn the_reason_of_a_wait_names_only_timers_that_fired() {
     });
 }
 
+/// The verdict is not green if the run ends with a link cut, or with a replica of a user's topic
+/// down or out of sync.
 #[test]
 fn a_run_that_ends_without_all_its_copies_is_not_green() {
     for_generated(script, 2, |case, claims| {

@@ -76,10 +76,10 @@ fn statements(case: &Case, claims: &mut Claims) {
     reasons::statements(case, claims);
     claims.check("whole verdict", is_whole(&verdict.lines()), &verdict.lines());
     for subject in verdict.why().subjects() {
-        let explanation = verdict.why().explain(subject);
-        let lines = sentences.explanation(&explanation);
+        let group = verdict.why().group(subject);
+        let lines = sentences.diagnosed(verdict.why(), &group);
         claims.check("whole sentences", is_whole(&lines), &lines);
-        let fits = explains_skip(&verdict, subject, &explanation.reasons);
+        let fits = explains_skip(&verdict, subject, &group.explanation.reasons);
         claims.check("cause of a skip", fits.unwrap_or(true), &lines);
     }
 }

@@ -271,6 +271,7 @@ pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> boo
     }
 }
 
+/// Every moment of an outage belongs to a phase, and no wait lasts beyond its deadline.
 #[test]
 fn phases_cover_every_outage_and_are_true() {
     static TIME: [AtomicU64; 2] = [AtomicU64::new(0), AtomicU64::new(0)];

@@ -38,15 +38,6 @@ impl Witness<'_> {
         self.states(time, time).into_iter().any(is_so)
     }
 
-    fn was_always(
-        &self,
-        from: Time,
-        to: Time,
-        is_so: impl Fn(&PartitionRegistration) -> bool,
-    ) -> bool {
-        from + Micros(1) >= to || self.states(from + Micros(1), before(to)).into_iter().all(is_so)
-    }
-
     fn process(&self, node: NodeId, time: Time) -> Process {
         if let Some(broker) = self.run.history().broker(node) {
             return broker.states.iter().rfind(|(at, ..)| *at <= time).expect("from the start").1;
@@ -54,15 +45,6 @@ impl Witness<'_> {
         let view = self.run.view_at(time).expect("within the run");
         let voter = view.voters.iter().find(|voter| voter.controller == node);
         voter.map_or(view.controller, |voter| voter.process)
-    }
-
-    fn serves(&self, node: NodeId, time: Time) -> bool {
-        matches!(self.process(node, time), Process::Running | Process::Stopping)
-    }
-
-    fn has_working_leader(&self, time: Time) -> bool {
-        let leader = self.states(time, time).last().and_then(|now| now.leader);
-        leader.is_some_and(|leader| self.serves(leader, time))
     }
 
     /// Instants all over an interval, without its end.
@@ -180,21 +162,7 @@ impl Witness<'_> {
                 let is_offline = own.states.iter().rfind(|it| it.0 <= at)?.1.offline;
                 is_member(broker, at) && (is_offline || self.is_fenced_or_down(*broker, at)?)
             }
-            NoLeader { since, until } => {
-                let end = until.unwrap_or(self.run.now());
-                self.was_always(*since, end, |then| then.leader.is_none())
-                    && until.is_none_or(|until| self.was(until, |then| then.leader.is_some()))
-            }
-            LeaderGone { leader, replaced: Some(time) } => {
-                leads(leader, *time) && self.was(*time, |then| then.leader != Some(*leader))
-            }
-            LeaderGone { leader, replaced: None } => leads(leader, at),
-            SessionNotOver { broker } => {
-                let (.., fenced) = self.run.history().broker(*broker)?.states.last()?;
-                !fenced && is_member(broker, at)
-            }
             LeaderMoved { leader, time } => self.was(*time, |then| then.leader == *leader),
-            LeaderStarting { leader } => self.process(*leader, at) == Process::Starting,
             ElectedWithout { leader, time, end, .. } => {
                 let is_new = self.was(*time, |then| then.leader != Some(*leader));
                 is_new && leads(leader, *time) && self.log_end(*leader, *time) == Some(*end)
@@ -202,19 +170,16 @@ impl Witness<'_> {
             Deposed { leader, since } => {
                 self.was(*since, |then| then.leader.is_some_and(|other| other != *leader))
             }
-            IsrSince { isr, time } | MovedOnWithIsr { isr, time } => {
-                self.was(*time, |then| then.isr == *isr)
-            }
+            IsrSince { isr, time } => self.was(*time, |then| then.isr == *isr),
             AcknowledgedBy { acks: Acks::None, .. } => {
                 self.producers().any(|own| own.acks == Acks::None)
             }
             AcknowledgedBy { isr, time, until, .. } => {
                 self.states(*time, *until).iter().any(|then| then.isr == *isr)
             }
-            IsrTooSmall { isr, .. } | BelowMinIsr { isr } => ever(isr) && is_small(isr),
             SmallIsrIsEnough { isr } => ever(isr) && !is_small(isr),
             UncleanAllowed { by: Unclean::Setting, .. } => setting != Some(Value::Flag(false)),
-            TooFewForAcks { isr, .. } | ElectionFollows { isr } => ever(isr),
+            ElectionFollows { isr } => ever(isr),
             JoinedIsr { replica, time } => is_member(replica, *time),
             WasOut { replica, since } => self.was(*since, |then| !then.isr.contains(replica)),
             EntersElr { replicas } => self.was(at, |then| {
@@ -240,10 +205,6 @@ impl Witness<'_> {
             DeliveryTimeout { producer } | SendBlocked { producer } => {
                 self.has_waited(*producer, reason.settings.first()?.value)?
             }
-            KnewOnly { brokers, .. } => {
-                let time = reason.time?;
-                self.has_working_leader(time) && brokers.iter().all(|it| !self.serves(*it, time))
-            }
             StillAt { replica } => self.log_end(*replica, self.run.now()) > Some(0),
             DivergedCopy { replica } => {
                 let mut all = self.run.divergences().into_iter();
@@ -264,13 +225,6 @@ impl Witness<'_> {
                 let event = self.run.fact(reason.fact?)?.event;
                 matches!(event, TraceEvent::Node(Event::ConfigChanged { .. }))
             }
-            MinimumLowered => {
-                let known = self.run.history().partition(self.subject.partition?)?;
-                let minimum = known.min_insync_replicas.at(at)?;
-                minimum < known.min_insync_replicas.at(Time(at.0 - 1))?
-                    && self.was(at, |then| minimum <= then.isr.len() as i64)
-                    && known.high_watermark.at(at) == known.high_watermark.at(at + DELAY)
-            }
             ElrCleared => self.was(self.subject.time, |then| then.elr.is_empty()),
             // The history has only the minimum of the controller's leader.
             OldMinimum { leader } if leads(leader, at) => {
@@ -279,44 +233,14 @@ impl Witness<'_> {
                 let applied = known.min_insync_replicas.at(Time(at.0.saturating_sub(DELAY.0)))?;
                 self.was(at, |then| applied <= then.isr.len() as i64)
             }
-            Unread { position, high_watermark } => position < high_watermark,
             _ => self.has_evidence(&reason.because, at)?,
-        })
-    }
-
-    /// Whether the ISR had these members throughout: in the time that is named, or else in the
-    /// subject's own, but for a moment at each end.
-    fn had_isr(&self, isr: &[NodeId], during: Option<(Time, Option<Time>)>) -> bool {
-        let (from, to) = match during {
-            Some((from, to)) => (from, to.unwrap_or(self.run.now())),
-            None => {
-                let (from, to) = self.subject.interval();
-                (from + DELAY, Time(to.0.saturating_sub(DELAY.0)))
-            }
-        };
-        self.was_always(from, to, |then| {
-            then.isr.len() == isr.len() && isr.iter().all(|member| then.isr.contains(member))
         })
     }
 
     fn point(&self, gist: &Gist, reasons: &[Reason]) -> Option<bool> {
         use Point::*;
         let first = gist.faults.first().map(|fault| fault.time);
-        let is_out = |from, to| self.during(from, to).all(|time| !self.has_working_leader(time));
         Some(match &gist.point {
-            NoLeader { since, until } => is_out(*since, *until),
-            LeaderGone { replaced } => {
-                // The controller can elect a broker that has failed already.
-                let Fault { time, kind, .. } = gist.faults.last()?;
-                let known = self.run.history().partition(self.subject.partition?)?;
-                let terms = known.leaderships(replaced.unwrap_or(self.run.now()));
-                let ((elected, _), leader) = terms.iter().rfind(|(_, leader)| leader.is_some())?;
-                let mut from = *time.max(elected);
-                if matches!(kind, FaultKind::Stopped(_)) {
-                    from = before(replaced.unwrap_or(self.run.now())); // it serves while it stops
-                }
-                *leader == kind.node() && is_out(from, *replaced)
-            }
             LeaderMoved { leader, time }
             | LedWithout { leader, time, .. }
             | LeaderUnflushed { leader, time } => {
@@ -325,10 +249,6 @@ impl Witness<'_> {
             Deposed { leader, since } => {
                 self.was(*since, |then| then.leader.is_some_and(|other| other != *leader))
             }
-            TooFewInSync { isr, minimum } => {
-                (isr.len() as u64) < *minimum && self.had_isr(isr, gist.during)
-            }
-            TooFewForAcks { isr, .. } => self.had_isr(isr, gist.during),
             NobodyInSync { others } => {
                 let at = self.subject.time;
                 others.iter().all(|it| self.process(*it, at) == Process::Running)
@@ -383,6 +303,8 @@ pub fn statements(case: &Case, claims: &mut Claims) {
     }
 }
 
+/// Fails if a kind of reason has no check. Where the history lacks a node's state, this can only
+/// show that the reason is possible.
 #[test]
 fn reasons_are_true_of_the_history() {
     for_scripts(1, statements);
@@ -403,9 +325,9 @@ fn each_release_is_explained_by_its_own_mechanism() {
         );
         foreign.extend((!features.alter_partition).then_some("refused the ISR"));
         for subject in why.subjects() {
-            let explanation = why.explain(subject);
-            let mut text = sentences.explanation(&explanation).join(" ");
-            text.extend(explanation.references().iter().map(|reference| reference.title()));
+            let group = why.group(subject);
+            let mut text = sentences.diagnosed(&why, &group).join(" ");
+            text.extend(group.explanation.references().iter().map(|reference| reference.title()));
             let found = foreign.iter().find(|word| text.contains(**word));
             claims.check(found.unwrap_or(&"mechanism"), found.is_none(), &text);
         }

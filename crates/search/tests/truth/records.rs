@@ -70,6 +70,7 @@ pub fn fates(case: &Case, claims: &mut Claims) {
     }
 }
 
+/// A record that the verdict calls lost is still lost after every failure is repaired.
 #[test]
 fn a_lost_record_stays_lost_and_a_safe_one_stays() {
     for_scripts(1, fates);

@@ -204,6 +204,8 @@ fn statements(case: &Case, claims: &mut Claims) {
     }
 }
 
+/// A story only selects from the diagnosis's harms, causes, phases and stages. It says how much it
+/// leaves out.
 #[test]
 fn every_statement_of_a_story_holds() {
     for_generated(script, 2, statements);

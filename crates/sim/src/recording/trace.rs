@@ -83,14 +83,6 @@ impl Trace {
         let index = self.facts.binary_search_by_key(&id, |(own, _)| *own).ok()?;
         Some(&self.facts[index].1)
     }
-
-    pub fn after(&self, id: FactId) -> Option<&(FactId, Fact)> {
-        self.facts.get(self.facts.partition_point(|(own, _)| *own <= id))
-    }
-
-    pub fn before(&self, id: FactId) -> Option<&(FactId, Fact)> {
-        self.facts[..self.facts.partition_point(|(own, _)| *own < id)].last()
-    }
 }
 
 // A run can keep millions of facts. Each one costs four more bytes for its id.

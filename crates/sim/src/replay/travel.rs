@@ -1,27 +1,14 @@
-//! Going to any instant of a run, and from fact to fact, by a short replay from a snapshot.
+//! Going to any instant of a run, by a short replay from a snapshot.
 
-use crate::recording::trace::Fact;
-use crate::replay::slice::find;
 use crate::run::Run;
 use crate::world::layout::Layout;
 use crate::world::stage;
 use crate::world::view::ClusterView;
 use crate::world::{Turn, World};
-use highwater_protocol::{FactId, NodeId, Time};
+use highwater_protocol::{FactId, Time};
 
 /// About so many turns lie between a waypoint and the instant that it is for.
 const LEAD_TURNS: u64 = 16_384;
-
-/// A fact, and the cluster right after what happened with it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Moment {
-    /// Its number; those before and after it are one less and one more.
-    pub id: FactId,
-    pub fact: Fact,
-    /// The cluster after the turn that emitted the fact. Facts of one turn share it: a step is not
-    /// divided.
-    pub view: ClusterView,
-}
 
 // A replay leaves its final world in `visited`, so that the next one can start there.
 impl Run {
@@ -34,12 +21,6 @@ impl Run {
         let mut view = self.at(time, |world| world.view(&self.layout));
         view.time = time;
         Some(view)
-    }
-
-    /// The brokers that a running client could ask for metadata at `time` (at most [`Run::now`]).
-    pub fn brokers_known_to(&self, client: NodeId, time: Time) -> Option<Vec<NodeId>> {
-        let process = self.layout.process(client).filter(|_| time <= self.now())?;
-        self.at(time, |world| world.processes[process].node.as_ref()?.known_brokers())
     }
 
     /// Replays up to `events` more events towards `time`. Returns whether the state at `time` is
@@ -66,31 +47,6 @@ impl Run {
         }
         self.visited.replace(Some(world));
         false
-    }
-
-    /// The id of the first fact after `time`, which equals the number of facts until then; `None`
-    /// if the run hasn't reached `time`. [`Run::moment`] at it is the next fact, at one less the
-    /// previous one.
-    pub fn facts_until(&self, time: Time) -> Option<u32> {
-        (time <= self.now()).then(|| self.at(time, |world| world.outbox.next_fact().0))
-    }
-
-    /// The fact with this number, recorded or not, and the cluster right after it; `None` if the
-    /// run has fewer facts. So `FactId(id.0 + 1)` and `FactId(id.0 - 1)` step forwards and
-    /// backwards.
-    pub fn moment(&self, id: FactId) -> Option<Moment> {
-        if id >= self.world.outbox.next_fact() {
-            return None;
-        }
-        let mut world = self.before_fact(id);
-        let mut facts = Vec::new();
-        let has_passed = |world: &World| world.outbox.next_fact() > id;
-        self.read_until(&mut world, self.now(), has_passed, id, &mut facts);
-        // The facts of the initial state come before the first turn.
-        let fact = find(&facts, id).or_else(|| self.fact(id))?;
-        let view = world.view(&self.layout);
-        self.visited.replace(Some(world));
-        Some(Moment { id, fact, view })
     }
 
     /// Whether the run itself is at `time`, with everything at that instant done.

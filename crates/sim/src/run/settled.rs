@@ -27,15 +27,6 @@ impl Run {
         self.world.is_settled(&self.layout)
     }
 
-    /// Whether every leader is running.
-    pub fn has_working_leaders(&self) -> bool {
-        let works = |leader: NodeId| {
-            let process = self.layout.process(leader);
-            process.is_some_and(|process| self.world.processes[process].phase == Phase::Running)
-        };
-        self.partitions().filter_map(|partition| partition.leader).all(works)
-    }
-
     /// Runs on until the cluster has settled, at most to the end of the schedule. It has settled
     /// when no action is left, every fault is over or handled by the controller, and every running
     /// replica is in the ISR with all records. After that, no record is lost. But counts and times

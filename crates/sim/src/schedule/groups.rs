@@ -25,11 +25,6 @@ impl Default for Groups {
 }
 
 impl Groups {
-    /// The number of the partition of `__consumer_offsets` that holds a group.
-    pub fn partition_of(&self, group: GroupId) -> u16 {
-        self.partition_at(group.0)
-    }
-
     /// The same for the name at an index.
     pub(crate) fn partition_at(&self, index: u16) -> u16 {
         offsets_partition(&self.names[usize::from(index)], self.partitions)

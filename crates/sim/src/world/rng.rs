@@ -14,8 +14,6 @@ pub enum Purpose {
     Placement = 4,
     /// How much unflushed data a host loses in a power loss (R8.2).
     PowerLoss = 5,
-    /// When a server of another scheme starts an election (see the crate `compare`).
-    Election = 6,
     /// When a voter of the controllers' quorum starts an election (R6.61).
     Quorum = 7,
 }

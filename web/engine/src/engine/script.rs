@@ -51,10 +51,6 @@ impl Script {
         self.text.lines().all(|line| line.trim().is_empty())
     }
 
-    pub fn lines(&self) -> usize {
-        self.text.lines().count()
-    }
-
     pub fn problem_count(&self, errors: bool) -> usize {
         if self.is_blank() {
             return 0;

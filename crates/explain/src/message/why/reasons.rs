@@ -1,7 +1,7 @@
 //! Reasons as sentences.
 
 use super::{Sentences, value};
-use crate::message::figures::{rough_duration, runs, short_instant};
+use crate::message::figures::{runs, short_instant};
 use crate::message::names::Say;
 use crate::message::{Texts, join};
 use crate::why::{Because, Eligibility, Fault, FaultKind, JoinRule, Reason, Unclean};
@@ -142,28 +142,9 @@ impl Sentences {
             ReplicaDeleted { replica } => t.log_deleted(&say(replica), &say(found)),
             RemovedInElr { replicas } => t.removed_in_elr(&self.names.nodes(replicas)),
             MinimumRaised => t.minimum_raised(setting, &say(found)),
-            MinimumLowered => t.minimum_lowered(setting, &say(found)),
             ElrCleared => t.elr_cleared.to_owned(),
             OldMinimum { leader } => t.old_minimum(&say(leader)),
             ReassignmentComplete { added } => t.reassignment_complete(&self.names.nodes(added)),
-            HeldBy { replicas } => t.held_by(&self.offsets(Texts::held_member, replicas)),
-            UnheardOf { replicas } => t.unheard_of(&self.names.nodes(replicas)),
-            FencedMember { replica, since } => t.fenced_member(&say(replica), &say(since), setting),
-            NotFetchedYet { replica, leader, epoch } => {
-                t.not_fetched_yet(&say(replica), &say(leader), &say(epoch))
-            }
-            OutsiderHolds { replica, leader, caught_up, offset } => t.outsider_holds(
-                &say(replica),
-                &say(leader),
-                &say(caught_up),
-                setting,
-                &say(offset),
-            ),
-            LeaderStarting { leader } => t.leader_starting(&say(leader)),
-            BelowMinIsr { isr } => t.below_min_isr(&say(isr), setting),
-            OthersWaited { leader } => t.others_waited(&say(leader)),
-            QueuedBehind { partition, leader } => t.queued_behind(&say(partition), &say(leader)),
-            MovedOnWithIsr { isr, time } => t.moved_on_with_isr(&say(isr), &say(time)),
             IsrSince { isr, time } => t.isr_since(&say(isr), &say(time)),
             Unflushed { replica } => t.unflushed(&say(replica), setting, key),
             Diverged { replica, leader, epoch, end, own_end } => {
@@ -202,25 +183,10 @@ impl Sentences {
                 t.accepted_with_new_leader.to_owned()
             }
             RefusedBecause { error } => t.refused_because(&say(error)),
-            IsrTooSmall { leader, isr } => t.isr_too_small(&say(leader), &say(isr), setting),
             NoLeader { since, until: None } => t.no_leader(&say(since)),
             NoLeader { since, until } => t.no_leader_until(&say(since), &say(until)),
-            LeaderGone { leader, replaced: at } => {
-                let text = if at.is_some() { Texts::leader_gone_until } else { Texts::leader_gone };
-                text(t, &say(leader), &say(at))
-            }
-            SessionNotOver { broker } => t.session_not_over(&say(broker), setting, key),
-            NotLeading { broker } => t.not_leading(&say(broker)),
             LeaderMoved { leader: Some(leader), time } => t.leader_moved(&say(leader), &say(time)),
             LeaderMoved { leader: None, time } => t.leader_moved(t.nobody, &say(time)),
-            ConnectionLost { broker } => t.connection_lost(&say(broker)),
-            KnewOnly { client, brokers } => t.knew_only(&say(client), &self.names.nodes(brokers)),
-            Unanswered { broker } if has_setting => t.unanswered(&say(broker), setting),
-            Unanswered { broker } => t.unanswered_in_time(&say(broker), setting),
-            NotCommittedInTime { leader, base } => {
-                t.not_committed_in_time(&say(leader), &say(base))
-            }
-            SequenceGap { leader } => t.sequence_gap(&say(leader)),
             DeliveryTimeout { producer } if key == "delivery.timeout.ms" => {
                 t.delivery_timeout(&say(producer), setting)
             }
@@ -229,7 +195,6 @@ impl Sentences {
                 t.no_retry_setting(&say(producer), &say(error))
             }
             NoRetry { producer, error } => t.no_retry(&say(producer), &say(error)),
-            HighWatermarkStood { at, from } => t.high_watermark_stood(&say(at), &say(from)),
             CutBelowPosition { position, end } => t.cut_below_position(&say(position), &say(end)),
             OutOfRange { position: None } => t.out_of_range.to_owned(),
             OutOfRange { position } => t.out_of_range_at(&say(position)),
@@ -271,7 +236,6 @@ impl Sentences {
             CutAt { replica, time, to } => t.cut_at(&say(replica), &say(time), &say(to)),
             DivergedCopy { replica } => t.diverged_copy(&say(replica)),
             StillAt { replica } => t.still_at(&say(replica)),
-            NotAppendedYet { records } => t.not_appended_yet(&say(records)),
             NeverAppended { producer } => t.never_appended(&say(producer)),
             AppendedTwice { times } => {
                 let once = |(time, offset): &(Time, Offset)| {
@@ -280,15 +244,10 @@ impl Sentences {
                 let all: Vec<String> = times.iter().map(once).collect();
                 t.appended_twice(&all.join(t.list))
             }
-            Waited { before, after } => t.waited(&rough_duration(*before), &rough_duration(*after)),
-            TriedAgain { producer, error, batches } => {
-                t.tried_again(&say(producer), &say(batches), &say(error))
-            }
             NotIdempotent { producer } if has_setting => t.not_idempotent(&say(producer)),
             NotIdempotent { producer } => t.no_idempotence(&say(producer)),
             NewerInZooKeeper { leader } => t.newer_in_zookeeper(&say(leader)),
             ElectionFollows { isr } => t.election_follows(&say(isr)),
-            TooFewForAcks { acks, isr } => t.too_few_for_acks(&acks.to_string(), &say(isr)),
             SendBlocked { producer } if has_setting => t.send_blocked(&say(producer), setting),
             SendBlocked { producer } => t.expired(&say(producer), setting),
             DependsOn(risk) => self.depends_on(risk, "") + t.full_stop,
@@ -305,7 +264,6 @@ impl Sentences {
             NeedsLogDir { broker } => t.needs_log_dir(&say(broker)),
             DifferenceUnnoticed { by_epochs: false } => t.difference_unnoticed.to_owned(),
             DifferenceUnnoticed { .. } => t.difference_unnoticed_by_epochs.to_owned(),
-            Unread { position, high_watermark } => t.unread(&say(position), &say(high_watermark)),
             PositionKept { position } => t.position_kept(&say(position)),
             Expired { start } => t.retention(&say(start), &say(found), key, setting),
             BehindLogStart { replica, leader, own_end, start } => {

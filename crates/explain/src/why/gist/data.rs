@@ -1,7 +1,7 @@
 //! The reason in one sentence, as data.
 
 use crate::why::{Because, Fault, Reason};
-use highwater_protocol::{Acks, Micros, NodeId, Offset, Time};
+use highwater_protocol::{Micros, NodeId, Offset, Time};
 use highwater_sim::ledger::Risk;
 use highwater_sim::schedule::LinkSpec;
 
@@ -109,18 +109,6 @@ pub enum Point {
     Unflushed,
     /// The next leader had them in memory only. Others had them on disk.
     LeaderUnflushed { leader: NodeId, time: Time },
-    /// Fewer replicas than `min.insync.replicas` were in sync.
-    TooFewInSync { isr: Vec<NodeId>, minimum: u64 },
-    /// The partition had no working leader.
-    NoLeader { since: Time, until: Option<Time> },
-    /// The producer waited for this broker's response until its time-out.
-    Unanswered { broker: NodeId, timeout: Micros },
-    /// The same for a consumer.
-    FetchUnanswered { broker: NodeId, timeout: Micros },
-    /// The leader did not run, until another one was elected.
-    LeaderGone { replaced: Option<Time> },
-    /// The leader had to wait for these.
-    WaitedFor { replicas: Vec<NodeId> },
     /// Another broker became the leader.
     LeaderMoved { leader: NodeId, time: Time },
     /// This one was the first replica that could lead.
@@ -145,14 +133,10 @@ pub enum Point {
     BelowPosition { position: Offset, end: Offset },
     /// The producer sent them again; without idempotence no broker recognises that.
     SentAgain { producer: NodeId, idempotent: bool },
-    /// The producer's `acks` asks for more replicas than were in sync.
-    TooFewForAcks { acks: Acks, isr: Vec<NodeId> },
     /// What their fate depends on.
     DependsOn(Risk),
     /// Nobody could elect a leader or change an ISR; see [`Because::NoController`].
     NoController { down: Vec<NodeId>, of: usize },
-    /// A client could not reach the leader.
-    CutOff { client: NodeId },
     /// A reason that says it all by itself.
     Reason(Box<Reason>),
 }

@@ -7,36 +7,16 @@ named! {
     /// `offsets` is always the group's partition of `__consumer_offsets`.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
     pub enum InGroup {
-        /// The cluster has too few brokers to create `__consumer_offsets` (R10.2).
-        NoOffsetsTopic { brokers: u16 },
-        /// That partition had no working leader (R10.1).
-        NoCoordinator { offsets: PartitionId, since: Time, until: Option<Time>, replicas: u16 },
-        /// Its ISR was smaller than the minimum (R10.3).
-        TooFewToCommit { offsets: PartitionId, in_sync: u16 },
-        /// Its high watermark was stuck (R10.3, R10.6).
-        CommitsWaited { offsets: PartitionId, since: Time, until: Time },
         /// Its new leader lacked commits (R10.5).
         CommitsLost { offsets: PartitionId, coordinator: NodeId, from: Offset, to: Option<Offset> },
         CommitFailed { member: NodeId, error: ErrorCode },
-        /// The member could not use its coordinator.
-        CoordinatorLost { member: NodeId, error: ErrorCode },
         /// The coordinator removed a silent member (R10.11).
         SessionTimedOut { member: NodeId },
-        /// The session of a failed member had not ended yet (R10.11).
-        MemberSessionLives { member: NodeId },
         /// The coordinator removed a member that took too long in a rebalance (R10.10).
         MissedRebalance { member: NodeId },
         /// A member left because its application didn't poll (R10.12).
         PollTimedOut { member: NodeId },
         Rebalanced { since: Time, until: Option<Time> },
-        /// Every member was down, paused or stopped.
-        NoMemberRan,
-        /// No member had a position in the partition.
-        NoPosition,
-        /// Its application does nothing else until a commit is answered (R10.20).
-        WaitsForCommit { member: NodeId },
-        /// Its polls spend their timeout on looking for the coordinator (R10.21).
-        PollSearches { member: NodeId, timeout: Micros },
         /// Its application takes this long for a record.
         SlowProcessing { member: NodeId, each: Micros },
         /// How a member commits (R10.20).
@@ -75,19 +55,14 @@ impl InGroup {
     pub(in crate::why) fn rules(&self) -> &'static [&'static str] {
         use InGroup::*;
         match self {
-            NoOffsetsTopic { .. } => &["R10.2"],
-            NoCoordinator { .. } | CoordinatorLost { .. } => &["R10.1"],
-            TooFewToCommit { .. } | CommitsWaited { .. } => &["R10.3"],
             CommitsLost { .. } => &["R10.5"],
             WorkedOn { .. } => &["R10.4"],
-            SessionTimedOut { .. } | MemberSessionLives { .. } => &["R10.11"],
+            SessionTimedOut { .. } => &["R10.11"],
             MissedRebalance { .. } => &["R10.10"],
             PollTimedOut { .. } => &["R10.12"],
             InstanceTaken { .. } => &["R10.15"],
             InstanceInUse { .. } => &["R10.16"],
-            PollSearches { .. } => &["R10.21"],
-            WaitsForCommit { .. }
-            | CommitsAtIntervals { .. }
+            CommitsAtIntervals { .. }
             | CommitsAfterPoll { .. }
             | CommitsFirst { .. }
             | CommitsInBackground { .. } => &["R10.20"],

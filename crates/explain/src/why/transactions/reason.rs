@@ -2,20 +2,14 @@
 
 use crate::why::explanation::named;
 use highwater_protocol::transaction::Decision;
-use highwater_protocol::{ErrorCode, NodeId, Offset, PartitionId, Time};
+use highwater_protocol::{ErrorCode, NodeId, PartitionId};
 
 named! {
     /// `state` is always a transactional id's partition of `__transaction_state`.
     #[derive(Clone, Copy, PartialEq, Eq, Debug)]
     pub enum InTransaction {
-        /// The cluster has too few brokers to create `__transaction_state` (R11.1).
-        NoTransactionsTopic,
-        /// That partition took no writes (R11.1).
-        NoTransactionCoordinator { state: PartitionId, since: Time },
         /// A new leader of that partition lacked records that had been committed (R11.6).
         StateLost { state: PartitionId, coordinator: NodeId },
-        /// The last transaction was decided, and a marker was still missing (R11.5).
-        AwaitsMarkers { since: Time },
         /// A new leader had a transaction's records, but not its marker.
         MarkerLost { leader: NodeId },
         /// No coordinator knows of the transaction any more (R11.5).
@@ -31,8 +25,6 @@ named! {
         TakenOver,
         /// The application got an error (R11.5).
         TransactionFailed { client: NodeId, error: ErrorCode },
-        /// A reader stood at the last stable offset (R11.7).
-        OpenTransaction { offset: Offset, high_watermark: Offset },
         ReadsUncommitted,
         /// A member went on after an abort (R11.8).
         NoRewind,
@@ -61,16 +53,12 @@ impl InTransaction {
     pub(in crate::why) fn rules(&self) -> &'static [&'static str] {
         use InTransaction::*;
         match self {
-            NoTransactionsTopic | NoTransactionCoordinator { .. } => &["R11.1"],
             TakenOver => &["R11.2"],
             TransactionTimedOut => &["R11.3"],
             LateWrite => &["R11.4"],
-            AwaitsMarkers { .. } | NoMarkerComes | TransactionFailed { .. } => &["R11.5"],
+            NoMarkerComes | TransactionFailed { .. } => &["R11.5"],
             StateLost { .. } => &["R11.6"],
-            MarkerLost { .. }
-            | DecidedByNext { .. }
-            | OpenTransaction { .. }
-            | ReadsUncommitted => &["R11.7"],
+            MarkerLost { .. } | DecidedByNext { .. } | ReadsUncommitted => &["R11.7"],
             NoRewind | OffsetsApart | TransactionPerPoll { .. } => &["R11.8"],
             LateRequest { .. } => &["R11.9"],
             MarkerSkipped { .. } => &["R11.10"],

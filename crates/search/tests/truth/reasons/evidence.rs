@@ -8,7 +8,7 @@ use highwater_protocol::config::{CommitMode, ProducerConfig};
 use highwater_protocol::group::Departure;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::transaction::Ending;
-use highwater_protocol::{Acks, ChangeCause, Event, Micros, NodeId, PartitionId, Time};
+use highwater_protocol::{Acks, ChangeCause, Event, NodeId, Time};
 use highwater_sim::{Action, ActionKind, Process};
 
 /// Whether a node, or else any, has reported such an event by a time.
@@ -32,12 +32,6 @@ impl Witness<'_> {
 
     fn has_led(&self, node: NodeId, time: Time) -> bool {
         self.states(Time::ZERO, time).iter().any(|then| then.leader == Some(node))
-    }
-
-    fn lacks_leader(&self, id: PartitionId, time: Time) -> Option<bool> {
-        let leader =
-            self.run.history().partition(id)?.changes_until(time).last()?.2.registration.leader;
-        Some(leader.is_none_or(|leader| !self.serves(leader, time)))
     }
 
     #[expect(clippy::too_many_lines, reason = "a flat match over all reasons")]
@@ -154,22 +148,6 @@ impl Witness<'_> {
             OldMinimum { leader } => {
                 self.has_led(leader, at) && said!(self, at, None, Event::ConfigChanged { .. })
             }
-            HeldBy { ref replicas } => {
-                replicas.iter().all(|(node, end)| self.log_end(*node, at).unwrap_or(0) == *end)
-            }
-            UnheardOf { ref replicas } => replicas.iter().all(is_replica),
-            OutsiderHolds { replica, leader, caught_up, .. } => {
-                features.high_watermark_waits_for_caught_up
-                    && is_replica(&replica)
-                    && self.has_led(leader, at)
-                    && caught_up <= at
-            }
-            QueuedBehind { partition, leader } => run
-                .history()
-                .partition(partition)?
-                .changes_until(at)
-                .iter()
-                .any(|own| own.2.registration.leader == Some(leader)),
             Diverged { replica, end, own_end, .. } => {
                 features.truncates_on_fetch && cut(replica, run.now(), end.min(own_end))
             }
@@ -191,9 +169,6 @@ impl Witness<'_> {
             Unflushed { replica } => {
                 is_replica(&replica)
                     && self.did(run.now(), |action| matches!(action, Action::PowerLoss(_)))
-            }
-            Unanswered { broker } => {
-                said!(self, at, None, Event::RequestTimedOut { peer } if peer == broker)
             }
             NoRetry { producer, error: own } => {
                 said!(self, at, producer, Event::Refused { error, .. } if error == own)
@@ -273,20 +248,6 @@ impl Witness<'_> {
             if (member, why) == (node, how))
         };
         Some(match because {
-            NoOffsetsTopic { brokers } => brokers < 3 && group.offsets_partition.is_none(),
-            NoCoordinator { offsets, since, until, .. } => self.lacks_leader(
-                offsets,
-                since + Micros(until.unwrap_or(run.now()).since(since).0 / 2),
-            )?,
-            TooFewToCommit { offsets, in_sync } => {
-                history.partition(offsets)?.changes_until(at).last()?.2.registration.isr.len()
-                    == usize::from(in_sync)
-            }
-            CommitsWaited { offsets, .. } => history
-                .partition(offsets)?
-                .replicas
-                .iter()
-                .any(|own| own.high_watermark.at(at) < own.log_end_offset.at(at)),
             CommitsLost { from, to, .. } => {
                 own()?.committed_at(before(at)) == Some(from) && own()?.committed_at(at) == to
             }
@@ -302,15 +263,8 @@ impl Witness<'_> {
                 Some(member),
                 Event::ConsumerFailed { error, .. } if error.name() == "UNRELEASED_INSTANCE_ID"
             ),
-            MemberSessionLives { member: own } => {
-                said!(self, at, None, Event::MemberJoined { member, .. } if member == own)
-            }
             PollTimedOut { member } => said!(self, at, member, Event::PollTimedOut),
             Rebalanced { since, .. } => said!(self, since, None, Event::RebalanceStarted { .. }),
-            NoMemberRan => run.schedule().members(self.subject.what.group()?).all(|(index, _)| {
-                run.probe(at, |probe| probe.process(run.consumer_node(index.into())))
-                    != Process::Running
-            }),
             Resumed { offset, .. } | ResumedBelow { offset, .. } => {
                 own()?.committed.iter().any(|(time, own)| time <= at && own == offset)
             }
@@ -342,9 +296,6 @@ impl Witness<'_> {
                 let instants = schedule.actions.iter().map(|it| it.at).chain([Time::ZERO]);
                 instants.map(|at| schedule.process_time(index, at)).any(|time| time == each)
             }
-            CoordinatorLost { .. } | NoPosition | WaitsForCommit { .. } | PollSearches { .. } => {
-                return None;
-            }
         })
     }
 
@@ -354,17 +305,10 @@ impl Witness<'_> {
         let mut consumers = run.schedule().consumers.iter().map(|spec| &spec.config);
         let stable = || history.last_stable(self.subject.partition?)?.at(at);
         Some(match because {
-            NoTransactionsTopic => history.transactions.iter().any(|own| own.partition.is_none()),
-            NoTransactionCoordinator { state, .. } => self.lacks_leader(state, at)?,
             StateLost { state, coordinator } => {
                 said!(self, run.now(), coordinator, Event::TransactionsLoaded { partition }
                     if partition == state)
             }
-            AwaitsMarkers { .. } => history.transactions.iter().any(|own| {
-                own.states
-                    .iter()
-                    .any(|(time, state)| *time <= at && format!("{state:?}").starts_with("Prepare"))
-            }),
             MarkerLost { leader } => self.has_led(leader, at),
             MarkerSkipped { coordinator, partition: own } => {
                 let mut changes = history.partition(own)?.changes_until(at).iter();
@@ -400,9 +344,6 @@ impl Witness<'_> {
             TakenOver => said!(self, at, None, Event::TransactionFenced { .. }),
             TransactionFailed { client, error: own } => {
                 said!(self, at, client, Event::TransactionFailed { error, .. } if error == own)
-            }
-            OpenTransaction { offset, high_watermark } => {
-                stable()? == offset && offset <= high_watermark
             }
             ReadsUncommitted => {
                 consumers.any(|own| own.isolation_level == IsolationLevel::ReadUncommitted)
@@ -442,10 +383,6 @@ impl Witness<'_> {
             Point::Unflushed => {
                 self.did(self.run.now(), |action| matches!(action, Action::PowerLoss(_)))
             }
-            Point::Unanswered { broker: own, .. } | Point::FetchUnanswered { broker: own, .. } => {
-                has!(Unanswered { broker } if broker == own)
-            }
-            Point::WaitedFor { .. } => has!(HeldBy { .. } | UnheardOf { .. }),
             Point::FirstEligible { leader } | Point::LastKnownLeader { leader } => {
                 self.was(self.subject.time, |then| then.leader == Some(*leader))
             }

@@ -40,11 +40,6 @@ impl GroupHistory {
         let never = || vec![((Time::ZERO, history.now), None)];
         partition.map_or_else(never, |partition| partition.leaderships(history.now))
     }
-
-    /// The lag in all partitions that have a committed offset.
-    pub fn lag(&self, history: &History, time: Time) -> Offset {
-        self.partitions.iter().filter_map(|own| own.lag(history, time)).sum()
-    }
 }
 
 impl GroupPartition {
