@@ -14,15 +14,29 @@ pub const READY: &str = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL";
 const ORDERS: &str = "topic orders replicas=[1]\n";
 pub const LINGER: &str = "sleep 60 && echo survived >&2";
 
+/// A process inherits the signals that its parent ignores, as under `nohup` or in a background job.
+/// This one starts with none ignored.
+fn with_default_signals(program: &str) -> Command {
+    let launcher: &[&str] = if cfg!(target_os = "linux") {
+        &["env", "--default-signal"]
+    } else {
+        &["perl", "-e", "$_ = 'DEFAULT' for values %SIG; exec { $ARGV[0] } @ARGV"]
+    };
+    let mut command = Command::new(launcher[0]);
+    command.args(&launcher[1..]).arg(program);
+    command
+}
+
 fn start(folder: &Folder, flags: &[&str], program: &str) -> Cluster {
-    let mut command = folder.command(&[&["cluster"], flags, &["--", "sh", "-c", program]].concat());
-    command.stdin(Stdio::piped());
+    let mut command = with_default_signals(TOOL);
+    command.arg("cluster").args(flags).args(["--", "sh", "-c", program]);
+    command.current_dir(folder.path("")).stdin(Stdio::piped());
     Cluster::of(command)
 }
 
 /// The tool without a program, after a command of the shell.
 fn start_after(first: &str) -> Cluster {
-    let mut shell = Command::new("sh");
+    let mut shell = with_default_signals("sh");
     shell.args(["-c", &format!("{first}; exec \"$0\" cluster --until-stdin-closes"), TOOL]);
     shell.stdin(Stdio::piped());
     Cluster::of(shell)
@@ -156,7 +170,7 @@ fn converse(program: &str, dialogue: &[(&str, &str)]) -> String {
     // The first terminal that a new session opens becomes its own.
     let session = r#"exec <>"$1" >&0 2>&0; trap : INT
         "$0" cluster --time-limit 90s -- sh -c "$2"; echo next?; read word; echo "shell: $word""#;
-    let mut shell = Command::new("setsid");
+    let mut shell = with_default_signals("setsid");
     let mut shell =
         shell.args(["sh", "-c", session, TOOL, &name, program]).spawn().expect("it runs");
     let (mut pty, mut shown, mut buffer) = (std::fs::File::from(pty), String::new(), [0; 256]);
