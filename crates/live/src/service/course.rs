@@ -23,7 +23,7 @@ use crate::driver::{Driver, Life, Refusal};
 use crate::presence::{Others, Presence};
 use highwater_protocol::{Micros, Time};
 use highwater_wire::Ids;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -161,6 +161,8 @@ pub struct Course<'a> {
     readings: u64,
     /// The first id that was fed with the dependency down.
     first_without_dependency: Option<u32>,
+    /// For each id that was committed in that time, how many readings had ended by then.
+    readings_at_commit: BTreeMap<u32, u64>,
     is_feeding: bool,
     /// How many of the program's exits were seen, and when it is started again.
     exits: usize,
@@ -195,6 +197,7 @@ impl<'a> Course<'a> {
             backlog: 0,
             readings: 0,
             first_without_dependency: None,
+            readings_at_commit: BTreeMap::new(),
             is_feeding: false,
             exits: 0,
             restart: None,

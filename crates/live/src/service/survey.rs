@@ -53,6 +53,8 @@ pub struct Survey {
     /// How many of the program's records have no id, without those in retry topics.
     pub without_id: Counts,
     pub has_results: bool,
+    /// How many readings of `--results` had ended.
+    pub readings: u64,
     pub has_open_transaction: bool,
     /// Whether a partition couldn't be read, for lack of a leader.
     pub is_partial: bool,
@@ -226,6 +228,7 @@ impl Survey {
             survey.ids.entry(*number).or_default().is_due = true;
         }
         board.reading.iter().for_each(|reading| survey.add(reading));
+        survey.readings = board.readings;
         survey.has_results |= survey.ids.values().any(|trace| !trace.results.is_empty());
         survey.ids.split_off(&FIRST_PROBE);
         survey.note_waits(run, healthy.map(|it| &it.groups));

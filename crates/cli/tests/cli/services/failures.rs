@@ -81,16 +81,16 @@ fn results_that_end_after_so_many_rows_are_no_loss() {
 #[test]
 fn a_record_must_outlive_its_dependency_or_become_a_dead_letter() {
     let database = sink(&DATABASE);
-    let (unused, failing) = (
-        sink(&["--break=true", "--mend=true"]),
-        sink(&["--break=echo no >&2; false", "--mend=touch mended"]),
-    );
+    let failing = sink(&["--break=echo no >&2; false", "--mend=touch mended"]);
+    // Each reading is older than the latest commits.
+    let slow_results = ["--input=orders=order.json", "--results=cat db; sleep 0.7", "--wait=6s"];
+    let unused = [&slow_results[..], &["--break=true", "--mend=true"]].concat();
     let [lost, correct, undeclared, aside, unaffected, failed] = all([
         (BREAK, &database, "handler-swallows"),
         (BREAK, &database, "handler-correct"),
         (BREAK, &database, "handler-dead-letters"),
         (BREAK, &[&database[..], &["--dead-letters=other"]].concat(), "handler-dead-letters"),
-        (BREAK, &unused, "handler-swallows"),
+        ("at 1ms break dependency for 8s\n", &unused, "handler-swallows"),
         (BREAK, &failing, "handler-correct"),
     ]);
     lost.has(1, &["lost"], "while its dependency was down");

@@ -32,6 +32,14 @@ impl Course<'_> {
             let early = self.survey.ids.range(first..).filter(|(_, trace)| {
                 trace.is_committed && !trace.is_done() && trace.retries.is_empty()
             });
+            // While results come, an id is missing only if a reading that began after its commit
+            // lacks it. Of two readings, one has.
+            let may_lag = is_done && self.test.results.is_some();
+            let readings = self.survey.readings;
+            let early = early.filter(|(number, _)| {
+                let at_commit = *self.readings_at_commit.entry(**number).or_insert(readings);
+                !may_lag || readings >= at_commit + 2
+            });
             let was_killed =
                 driver.times_of(ProgramAction::Crash).any(|time| time > *since + LAST_USE);
             self.record.committed_early =
