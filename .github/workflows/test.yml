@@ -11,6 +11,7 @@ concurrency:
 env:
   # As in .ci/run.
   CARGO_PROFILE_DEV_CODEGEN_UNITS: 1
+  HIGHWATER_CASES_PERCENT: 100
 
 jobs:
   parts:
@@ -20,8 +21,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The parts of .ci/run; then the site with every link, and sample sites of other documentation tools.
-        part: [lints, native, wasm, e2e, site, tools]
+        # The README's tests and the other parts of .ci/run.
+        # Then the site with every link, and sample sites of other documentation tools.
+        part: ["", lints, slow, wasm, e2e, site, tools]
     steps:
       - uses: actions/checkout@v5
       - uses: Swatinem/rust-cache@v2

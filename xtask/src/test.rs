@@ -13,6 +13,7 @@ use anyhow::Result;
 use parts::{Build, Step};
 use std::path::PathBuf;
 use std::process::Command;
+use std::{env, thread};
 use tally::Tally;
 
 pub use parts::Part;
@@ -32,8 +33,7 @@ pub const ALSO_NATIVE: [&str; 2] = ["highwater-web-engine", "highwater-web-messa
 /// Cargo's profile for the package and the tests in WebAssembly. The quick page has it too.
 const QUICK_PROFILE: &str = "wasm-quick";
 
-/// Only `native` runs these. They go through every document, example, release or recorded log, or
-/// take huge inputs.
+/// The part `slow`. They go through every document, example or recorded log, or take huge inputs.
 const SLOW_TESTS: &[&str] = &[
     "a_clock_that_is_off",
     "are_no_burden",
@@ -47,18 +47,19 @@ const SLOW_TESTS: &[&str] = &[
     "no_label_is_small_cut_or_covered_and_nothing_jumps",
     "nothing_is_invented_when_logs_are_missing",
     "omissions::",
-    "releases::calls::",
-    "releases::service::a_test_has",
     "run::fates_add_up",
     "run::world_and_history_agree",
     "state::tests::verdict",
     "truth::found::",
 ];
 
-/// The tests of `highwater test`. They mostly wait, so more of them run at a time than there are
-/// cores on a small machine.
-const WAITING_TESTS: [&str; 2] = ["services::", "releases::service::"];
+/// The tests of `highwater test` and `cluster`, which run in real time. They mostly wait, so more
+/// of them run at a time than there are cores on a small machine.
+const WAITING_TESTS: &[&str] = &["services::", "cluster::"];
 const WAITING_AT_ONCE: &str = "4";
+
+/// Scales the number of random cases. `.ci/run` sets it to 100.
+const CASES_PERCENT: &str = "HIGHWATER_CASES_PERCENT";
 
 /// The test that `extended` runs again, with more schedules.
 const SCHEDULES_TEST: &str = "guarantees::guarantees_hold";
@@ -75,7 +76,7 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
         Some(Part::Tools) => on_request::other_tools(context, filter),
         Some(Part::Machines) => on_request::several_machines(context),
         Some(Part::Compose) => on_request::with_compose(context),
-        None | Some(Part::Ci | Part::Extended | Part::All) => {
+        None | Some(Part::Slow | Part::Extended) => {
             let context = Context { whole_crates: true, ..context.clone() };
             run_steps(&context, parts::steps(part), filter)
         }
@@ -83,13 +84,12 @@ pub fn run(context: &Context, part: Option<Part>, filter: Option<&str>) -> Resul
     }
 }
 
-fn run_steps(context: &Context, mut steps: Vec<Step>, filter: Option<&str>) -> Result<bool> {
-    steps.retain(|step| filter.is_none() || !step.is_left_out_by_filter());
-    let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).copied().collect();
+fn run_steps(context: &Context, steps: Vec<Step>, filter: Option<&str>) -> Result<bool> {
+    let needs: Vec<Need> = steps.iter().flat_map(|step| step.needs()).collect();
     let mut tally = Tally::default();
     let workshop = tally.prepare(|| setup::run(context, &needs))?;
     let mut runner = Runner { context, workshop: &workshop, filter, tally, has_page: false };
-    steps.into_iter().try_for_each(|step| runner.take(step))?;
+    runner.take_all(&steps)?;
     runner.tally.close()
 }
 
@@ -98,13 +98,37 @@ struct Runner<'a> {
     workshop: &'a Workshop,
     filter: Option<&'a str>,
     tally: Tally,
-    /// Whether this run has built the page in dist/, and the tool.
+    /// Whether this run has built a page, and the tool if its tests need that.
     has_page: bool,
 }
 
 impl Runner<'_> {
+    fn take_all(&mut self, steps: &[Step]) -> Result<()> {
+        steps.iter().try_for_each(|step| self.take(*step))
+    }
+
+    /// The steps that wait go on in real time, so the others yield the processors to them.
+    fn overlap(&mut self, waiting: &[Step], working: &[Step]) -> Result<()> {
+        // Elsewhere, each call of Cargo may replace the tool while a test starts it.
+        if !cfg!(target_os = "linux") {
+            return self.take_all(&[working, waiting].concat());
+        }
+        let mut other = Runner { tally: Tally::yielding(), ..*self };
+        thread::scope(|scope| {
+            let work = scope.spawn(|| other.take_all(working));
+            self.take_all(waiting)?;
+            work.join().expect("no step panics")
+        })?;
+        self.has_page = other.has_page;
+        self.tally.append(other.tally);
+        Ok(())
+    }
+
     fn take(&mut self, step: Step) -> Result<()> {
         let Runner { context, workshop, filter, ref mut tally, .. } = *self;
+        if filter.is_some() && step.is_left_out_by_filter() {
+            return Ok(());
+        }
         let mut cargo = native_cargo(context);
         match step {
             Step::Format => {
@@ -115,32 +139,50 @@ impl Runner<'_> {
                 tally.command("clippy", &mut cargo).map(drop)
             }
             Step::BrowserLints => browser_lints(workshop, tally),
-            Step::QuickTests => {
-                cargo.env("HIGHWATER_CASES_PERCENT", "10");
-                native_tests(context, &mut cargo, filter, SLOW_TESTS, tally)
+            Step::Native { waiting, working } => {
+                if tally.command("native build", cargo.args(["test", "--no-run"]))? {
+                    return self.overlap(waiting, working);
+                }
+                tally.not_run("native tests");
+                Ok(())
             }
-            Step::NativeTests => native_tests(context, &mut cargo, filter, &[], tally),
+            Step::QuickTests => {
+                cargo.env(CASES_PERCENT, env::var_os(CASES_PERCENT).unwrap_or("10".into()));
+                let skipped = [SLOW_TESTS, WAITING_TESTS].concat();
+                tally.tests("native tests", native_tests(&mut cargo, filter, &skipped))
+            }
+            Step::AllTests => {
+                tally.tests("native tests", native_tests(&mut cargo, filter, WAITING_TESTS))
+            }
+            Step::SlowTests => {
+                tally.tests("slow tests", native_tests(&mut cargo, None, &[]).args(SLOW_TESTS))
+            }
+            Step::WaitingTests if cfg!(windows) => Ok(()),
+            Step::WaitingTests => {
+                native_tests(&mut cargo, None, &[]).args(["--test-threads", WAITING_AT_ONCE]);
+                tally.tests("tests in real time", cargo.args(WAITING_TESTS))
+            }
             Step::ManySchedules => {
                 cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
                 tally.tests("random schedules", cargo.arg(SCHEDULES_TEST))
             }
             Step::OneClient => on_request::real_clients(context, workshop, Some("kafkajs"), tally),
             Step::AllClients => on_request::real_clients(context, workshop, filter, tally),
-            Step::Package => javascript_package(context, workshop, tally),
+            Step::Package => javascript_package(workshop, tally),
             Step::WasmTests => {
                 let mut test = workshop.cargo_for_wasm("test", QUICK_PROFILE);
                 tally.tests("wasm tests in Chromium", test.args(["--test", "api"]))
             }
-            Step::Journeys => journeys(workshop, tally),
-            // Tests compare the page with the tool.
             Step::Page(build) => {
-                self.has_page = build_page(build, workshop, tally)? && tool(context, tally)?;
+                self.has_page = build_page(build, workshop, tally)?
+                    && (build == Build::Development || tool(context, tally)?);
                 Ok(())
             }
-            Step::Sizes | Step::EndToEnd(_) if !self.has_page => {
+            Step::Journeys | Step::Sizes | Step::EndToEnd(_) if !self.has_page => {
                 tally.not_run("checks of the page");
                 Ok(())
             }
+            Step::Journeys => journeys(workshop, tally),
             Step::Sizes => tally.command("sizes", &mut size::check(context)).map(drop),
             Step::EndToEnd(flags) => end_to_end(workshop, flags, filter, tally),
             Step::Recorder => {
@@ -153,31 +195,17 @@ impl Runner<'_> {
     }
 }
 
-/// Tidiness is among them: xtask/tests/tidy.rs.
-fn native_tests(
-    context: &Context,
-    cargo: &mut Command,
+/// A filter also finds tests that are otherwise skipped. Tidiness is a test: xtask/tests/tidy.rs.
+fn native_tests<'a>(
+    cargo: &'a mut Command,
     filter: Option<&str>,
-    skipped: &[&'static str],
-    tally: &mut Tally,
-) -> Result<()> {
-    if !tally.command("native build", native_cargo(context).args(["test", "--no-run"]))? {
-        tally.not_run("native tests");
-        return Ok(());
+    skipped: &[&str],
+) -> &'a mut Command {
+    cargo.args(["test", "--no-fail-fast", "--"]);
+    match filter {
+        Some(filter) => cargo.arg(filter),
+        None => cargo.args(skipped.iter().flat_map(|name| ["--skip", name])),
     }
-    cargo.args(["test", "--no-fail-fast"]);
-    if let Some(filter) = filter {
-        return tally.tests("native tests", cargo.args(["--tests", filter]));
-    }
-    let skip = |names: &[&'static str]| Vec::from_iter(names.iter().flat_map(|it| ["--skip", it]));
-    tally.tests("native tests", cargo.arg("--").args(skip(skipped)).args(skip(&WAITING_TESTS)))?;
-    if cfg!(unix) {
-        let mut cargo = native_cargo(context);
-        cargo.args(["test", "--no-fail-fast", "--test", "cli", "--", "--test-threads"]);
-        cargo.arg(WAITING_AT_ONCE).args(WAITING_TESTS).args(skip(skipped));
-        tally.tests("tests of services", &mut cargo)?;
-    }
-    Ok(())
 }
 
 /// Cargo for the default members. Naming a package or a target would change the features of the
@@ -191,7 +219,7 @@ fn native_cargo(context: &Context) -> Command {
     }
     // The same random cases each time, so that a change is judged by what it changes. New ones
     // come with plain `cargo test`, another seed, or `cargo xtask soak`.
-    if std::env::var_os("PROPTEST_RNG_SEED").is_none() {
+    if env::var_os("PROPTEST_RNG_SEED").is_none() {
         cargo.env("PROPTEST_RNG_SEED", "20");
     }
     cargo
@@ -201,10 +229,6 @@ fn native_cargo(context: &Context) -> Command {
 const JOURNEYS_FOLDER: &str = "target/journeys";
 
 fn journeys(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
-    if !build_page(Build::Development, workshop, tally)? {
-        tally.not_run("main journeys");
-        return Ok(());
-    }
     let mut node = workshop.command("node");
     node.args(["e2e/run.mjs", "--site", JOURNEYS_FOLDER, "--list", "e2e/journeys.txt"]);
     tally.tests("main journeys", &mut node)
@@ -245,7 +269,7 @@ fn tool(context: &Context, tally: &mut Tally) -> Result<bool> {
     tally.command("command line tool", &mut cargo)
 }
 
-fn javascript_package(context: &Context, workshop: &Workshop, tally: &mut Tally) -> Result<()> {
+fn javascript_package(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
     let Some(package) = package_for_tests(workshop, tally)? else {
         tally.not_run("examples in JavaScript");
         return Ok(());
@@ -253,10 +277,6 @@ fn javascript_package(context: &Context, workshop: &Workshop, tally: &mut Tally)
     let mut node = workshop.command("node");
     node.args(["--import", "./crates/wasm/tests/files.mjs", "crates/wasm/tests/example.mjs"]);
     tally.command("examples in JavaScript", node.arg(&package))?;
-    let mut cargo = native_cargo(context);
-    cargo.env("HIGHWATER_PACKAGE", &package);
-    cargo.args(["test", "--quiet", "--tests", "the_package_has", "--", "--ignored"]);
-    tally.tests("exports of earlier releases", &mut cargo)?;
     let mut node = workshop.command("node");
     node.arg("crates/wasm/tests/packed.mjs").arg(&package).arg("target/packed");
     tally.command("package installed from its tarball", &mut node)?;

@@ -7,12 +7,10 @@ use crate::setup::Need;
 pub enum Part {
     /// Formatting, and the native tests but the slowest, with a tenth of the random cases
     Quick,
-    /// `lints`, `native`, `wasm` and `e2e`; `.ci/run` runs these
-    Ci,
+    /// The native tests that `quick` leaves out
+    Slow,
     /// 10,000 random schedules, `long` and `recorder`; they run each night
     Extended,
-    /// `ci` and `extended`
-    All,
     /// Formatting, Clippy, ESLint and `tsc`
     Lints,
     /// The native tests with all random cases, and KafkaJS against `highwater cluster`
@@ -51,18 +49,23 @@ pub enum Part {
     Clients,
 }
 
-/// What `ci` consists of. On GitHub, each is a job.
-const CI: [Part; 4] = [Part::Lints, Part::Native, Part::Wasm, Part::E2e];
-
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Step {
     Format,
     Clippy,
     /// ESLint, `tsc`, and Clippy for wasm.
     BrowserLints,
-    /// With a tenth of the random cases, and without the slow tests.
+    /// Builds the native tests. Then it takes the steps that wait beside those that compute.
+    Native {
+        waiting: &'static [Step],
+        working: &'static [Step],
+    },
+    /// Without the slow tests and those that wait, and by default with a tenth of the random cases.
     QuickTests,
-    NativeTests,
+    /// Without those that wait.
+    AllTests,
+    SlowTests,
+    WaitingTests,
     ManySchedules,
     /// KafkaJS against `highwater cluster`.
     OneClient,
@@ -70,7 +73,7 @@ pub(super) enum Step {
     Package,
     WasmTests,
     Journeys,
-    /// Builds the page, and the tool that has the page in it.
+    /// Builds the page. Tests compare a release with the tool, so that is built with it.
     Page(Build),
     Sizes,
     /// With these arguments for `e2e/run.mjs`.
@@ -88,40 +91,47 @@ pub(super) enum Build {
 }
 
 impl Step {
-    pub(super) fn needs(self) -> &'static [Need] {
+    pub(super) fn needs(self) -> Vec<Need> {
         use Step::*;
         match self {
-            Format | Clippy | QuickTests | NativeTests | ManySchedules | Sizes | Recorder => &[],
+            Native { waiting, working } => {
+                waiting.iter().chain(working).flat_map(|step| step.needs()).collect()
+            }
+            QuickTests | AllTests | SlowTests | WaitingTests | ManySchedules => vec![],
+            Format | Clippy | Sizes | Recorder => vec![],
             // KafkaJS comes with the npm packages.
-            BrowserLints | OneClient | AllClients => &[Need::Wasm],
-            Package | Journeys | Page(_) | EndToEnd(_) => &[Need::Wasm, Need::Browser],
-            WasmTests => &[Need::Wasm, Need::Browser, Need::TestRunner],
+            BrowserLints | OneClient | AllClients => vec![Need::Wasm],
+            Package | Journeys | Page(_) | EndToEnd(_) => vec![Need::Wasm, Need::Browser],
+            WasmTests => vec![Need::Wasm, Need::Browser, Need::TestRunner],
         }
     }
 
-    /// Whether a filter leaves the step out, since it has no tests to choose from by name.
+    /// Whether a filter leaves the step out: it has no tests to choose from, or another finds them.
     pub(super) fn is_left_out_by_filter(self) -> bool {
-        matches!(self, Step::ManySchedules | Step::OneClient | Step::Sizes)
+        matches!(self, Step::ManySchedules | Step::WaitingTests | Step::OneClient | Step::Sizes)
     }
 }
 
 /// The steps of a part, or of the README's tests. A part that sets up for itself has none.
 pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
     use Step::*;
-    let Some(part) = part else { return vec![Format, QuickTests, OneClient, Journeys] };
+    let waiting = &[WaitingTests, OneClient];
+    let Some(part) = part else {
+        let working = &[QuickTests, Page(Build::Development)];
+        return vec![Format, Native { waiting, working }, Journeys];
+    };
     match part {
-        Part::Quick => vec![Format, QuickTests],
-        Part::Ci => joined(&CI),
-        Part::Extended => [vec![ManySchedules], joined(&[Part::Long, Part::Recorder])].concat(),
-        Part::All => joined(&[Part::Ci, Part::Extended]),
+        Part::Quick => vec![Format, Native { waiting: &[WaitingTests], working: &[QuickTests] }],
+        Part::Slow => vec![SlowTests],
+        Part::Extended => vec![ManySchedules, Page(Build::Quick), EndToEnd(&["--long"]), Recorder],
         Part::Lints => vec![Format, Clippy, BrowserLints],
-        Part::Native => vec![NativeTests, OneClient],
+        Part::Native => vec![Native { waiting, working: &[AllTests] }],
         Part::Wasm => vec![Package, WasmTests],
         Part::E2e => vec![Page(Build::Quick), Sizes, EndToEnd(&[])],
         Part::Long => vec![Page(Build::Quick), EndToEnd(&["--long"])],
         Part::Recorder => vec![Recorder],
         Part::Clients => vec![AllClients],
-        Part::Journeys => vec![Journeys],
+        Part::Journeys => vec![Page(Build::Development), Journeys],
         Part::Release => vec![Page(Build::Release), EndToEnd(&[])],
         Part::Firefox
         | Part::Webkit
@@ -133,47 +143,19 @@ pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
     }
 }
 
-/// The steps of several parts, each once.
-fn joined(parts: &[Part]) -> Vec<Step> {
-    let mut all = Vec::new();
-    for step in parts.iter().flat_map(|part| steps(Some(*part))) {
-        if !all.contains(&step) {
-            all.push(step);
-        }
-    }
-    all
-}
-
 #[cfg(test)]
 mod tests {
-    use super::*;
-
     #[test]
     fn github_runs_every_part_of_ci() {
-        let workflow = include_str!("../../../.github/workflows/test.yml");
-        let (_, rest) = workflow.split_once("part: [").expect("a matrix of parts");
-        let jobs: Vec<&str> = rest.split(']').next().unwrap_or_default().split(", ").collect();
-        for part in CI {
-            assert!(jobs.contains(&format!("{part:?}").to_lowercase().as_str()), "{part:?}");
-        }
-    }
-
-    #[test]
-    fn the_long_steps_run_each_night_and_not_in_ci() {
-        let nightly = include_str!("../../../.github/workflows/nightly.yml");
-        assert!(nightly.contains("- run: cargo xtask test extended\n"));
-        assert!(include_str!("../../../.ci/run").contains("cargo xtask test ci "));
-        let [ci, extended, all] = [Part::Ci, Part::Extended, Part::All].map(|it| steps(Some(it)));
-        for step in [Step::ManySchedules, Step::EndToEnd(&["--long"]), Step::Recorder] {
-            let found = [&ci, &extended, &all].map(|steps| steps.contains(&step));
-            assert_eq!(found, [false, true, true], "{step:?}");
-        }
-    }
-
-    #[test]
-    fn all_checks_the_size_of_the_quick_page() {
-        let all = steps(Some(Part::All));
-        let pages = all.iter().filter(|step| matches!(step, Step::Page(_) | Step::Sizes));
-        assert_eq!(pages.collect::<Vec<_>>(), [&Step::Page(Build::Quick), &Step::Sizes]);
+        let (_, rest) = include_str!("../../../.github/workflows/test.yml")
+            .split_once("part: [")
+            .expect("a matrix of parts");
+        let (jobs, _) = rest.split_once(']').expect("the matrix ends");
+        let jobs = Vec::from_iter(jobs.split(", ").map(|job| job.trim_matches('"')));
+        let calls = include_str!("../../../.ci/run").lines();
+        let calls = calls.filter_map(|line| line.strip_prefix("cargo xtask test"));
+        let parts = Vec::from_iter(calls.filter_map(|call| Some(call.split_once("||")?.0.trim())));
+        assert_eq!(parts.first(), Some(&""), "the README's command comes first");
+        assert!(jobs.starts_with(&parts), "{jobs:?} lacks one of {parts:?}");
     }
 }

@@ -19,13 +19,16 @@ pub struct Tally {
     steps: Vec<Step>,
     /// What the runners said of tests that failed, told again at the end.
     failures: Vec<String>,
+    /// Whether its commands run with a lower priority.
+    is_yielding: bool,
 }
 
 /// What came of a step. A check without tests of its own counts as one.
 struct Step {
     name: &'static str,
     counts: Counts,
-    seconds: f64,
+    start: Instant,
+    end: Instant,
 }
 
 /// Numbers of tests.
@@ -49,6 +52,15 @@ impl Counts {
 }
 
 impl Tally {
+    pub fn yielding() -> Tally {
+        Tally { is_yielding: true, ..Tally::default() }
+    }
+
+    pub fn append(&mut self, other: Tally) {
+        self.steps.extend(other.steps);
+        self.failures.extend(other.failures);
+    }
+
     /// Times what has to be done before the tests.
     pub fn prepare<T>(&mut self, work: impl FnOnce() -> Result<T>) -> Result<T> {
         let start = Instant::now();
@@ -72,11 +84,17 @@ impl Tally {
 
     /// Runs a command that is itself the check. Returns whether it is good.
     pub fn command(&mut self, name: &'static str, command: &mut Command) -> Result<bool> {
+        if self.is_yielding {
+            process::lower_priority(command);
+        }
         self.check(name, || Ok(process::status(command)?.success()))
     }
 
     /// Runs a command that runs tests and says how many passed and failed.
     pub fn tests(&mut self, name: &'static str, command: &mut Command) -> Result<()> {
+        if self.is_yielding {
+            process::lower_priority(command);
+        }
         println!("[test] {name}");
         let start = Instant::now();
         let mut counts = Counts::default();
@@ -109,7 +127,7 @@ impl Tally {
     }
 
     fn note(&mut self, name: &'static str, counts: Counts, start: Instant) {
-        self.steps.push(Step { name, counts, seconds: start.elapsed().as_secs_f64() });
+        self.steps.push(Step { name, counts, start, end: Instant::now() });
     }
 
     /// Prints the table and, last, the total. On GitHub, the job's summary keeps the table.
@@ -135,15 +153,17 @@ impl Tally {
         total
     }
 
-    /// A line for each step, and one for the time of all.
+    /// A line for each step, and one for the time of all. Steps may overlap.
     fn table(&self) -> String {
-        let line = |Step { name, counts, seconds }: &Step| {
+        let line = |Step { name, counts, start, end }: &Step| {
+            let seconds = (*end - *start).as_secs_f64();
             let Counts { passed, failed, ignored } = counts;
             let mark = if *failed == 0 { "ok    " } else { "FAILED" };
             let ignored = if *ignored > 0 { format!(", {ignored} ignored") } else { String::new() };
             format!("{mark} {seconds:>6.0} s  {name}: {passed} passed, {failed} failed{ignored}\n")
         };
-        let seconds: f64 = self.steps.iter().map(|step| step.seconds).sum();
+        let all = self.steps.first().zip(self.steps.iter().map(|step| step.end).max());
+        let seconds = all.map_or(0.0, |(first, end)| (end - first.start).as_secs_f64());
         self.steps.iter().map(line).chain([format!("{seconds:>13.0} s  in all\n")]).collect()
     }
 }
@@ -179,6 +199,7 @@ fn reported(line: &str) -> Option<Counts> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::time::Duration;
 
     fn counts(passed: u64, failed: u64, ignored: u64) -> Option<Counts> {
         Some(Counts { passed, failed, ignored })
@@ -214,17 +235,19 @@ mod tests {
 
     #[test]
     fn the_table_has_the_time_of_each_step() {
+        let start = Instant::now();
         let step = |name, failed, seconds| Step {
             name,
             counts: Counts { passed: 3, failed, ignored: 0 },
-            seconds,
+            start,
+            end: start + Duration::from_secs_f64(seconds),
         };
         let steps = vec![step("page", 0, 61.4), step("browser tests", 1, 500.3)];
-        let table = Tally { steps, failures: Vec::new() }.table();
+        let table = Tally { steps, ..Tally::default() }.table();
         let lines = [
             "ok         61 s  page: 3 passed, 0 failed",
             "FAILED    500 s  browser tests: 3 passed, 1 failed",
-            "          562 s  in all",
+            "          500 s  in all",
         ];
         assert_eq!(table.lines().collect::<Vec<_>>(), lines);
     }
