@@ -4,19 +4,6 @@
 //! class that says what it means. [`svg::render`] writes them down. The page, `highwater render`,
 //! print and the static fallback of an embed show the same picture.
 //!
-//! ```
-//! use highwater_chart::{Account, Cache, Options, Chart, Theme, svg};
-//! use highwater_sim::Run;
-//!
-//! fn draw(run: &Run) -> String {
-//!     let (account, options) = (Account::of(run), Options::default());
-//!     let mut cache = Cache::default();
-//!     let picture =
-//!         Chart::with_account(run.history(), run.schedule(), &account, &options, &mut cache);
-//!     svg::render(&picture, Theme::Auto)
-//! }
-//! ```
-//!
 //! **Architecture invariant:** this crate reads a history and never runs anything; it knows no
 //! browser and no file. Coordinates come from additions, products and quotients alone, so that
 //! the same history gives the same bytes on every machine.

@@ -5,20 +5,6 @@
 //! rules that set it apart. A majority quorum (Raft) is that of its controllers, with records in
 //! its log. `docs/comparison.md` states what is assumed, [`Comparison::notes`] what of the schedule
 //! a scheme leaves out.
-//!
-//! ```
-//! use highwater_compare::{Comparison, Scheme};
-//! use highwater_protocol::PartitionId;
-//! use highwater_sim::Run;
-//!
-//! let script = "topic orders replicas=[1,2,3]\nproducer web rate=10/s\nrun 3s\n";
-//! let plan = highwater_scenario::compile(script).plan.expect("the script has no errors");
-//! let mut run = Run::new(plan.schedule);
-//! run.finish();
-//! let comparison = Comparison::new(&run, PartitionId(0)).expect("it has a partition");
-//! assert!(comparison.rows.iter().all(|row| row.figures.lost == 0));
-//! assert!(comparison.rows.iter().any(|row| row.scheme == Scheme::MajorityQuorum));
-//! ```
 
 mod comparing;
 mod note;

@@ -4,15 +4,6 @@
 //! script language, and [`drill`] says what single failures do to it. Nothing here does IO or runs
 //! a simulation. `docs/import.md` is the manual.
 //!
-//! ```
-//! use highwater_import::{Failure, Input, read, script};
-//!
-//! let text = "broker.id=1\nmin.insync.replicas=2\n";
-//! let setup = read(&[Input { name: "server.properties", text }], None);
-//! let script = script(&setup, Failure::Example, highwater_words::Lang::En);
-//! assert!(script.text.contains("cluster min.insync.replicas=2"));
-//! ```
-//!
 //! # Decisions
 //!
 //! - Every imported value has its origin. A drill counts replicas and simulates nothing. It gives

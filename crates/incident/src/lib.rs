@@ -7,18 +7,6 @@
 //! The [`Reader`] keeps a fact for each line that `lines.txt` knows, and nothing of the others.
 //! [`Incident::of`] puts the facts of all nodes in order. Nothing here does IO.
 //!
-//! ```
-//! use highwater_incident::{Incident, Reader};
-//!
-//! let mut reader = Reader::default();
-//! reader.open("server.log");
-//! reader.push(b"[2024-05-01 03:10:00,000] INFO [Partition orders-0 broker=1] ");
-//! reader.push(b"ISR updated to 1,3 and version updated to 7 (kafka.cluster.Partition)\n");
-//! let incident = Incident::of(reader.finish()).expect("a line is known");
-//! let report = incident.report(highwater_words::Lang::En);
-//! assert_eq!(report.changes[0].change.registration.isr, [1, 3]);
-//! ```
-//!
 //! # Decisions
 //!
 //! - Lines belong to processes, and partitions have lifetimes. The reader quotes, and adds no

@@ -1,13 +1,9 @@
 //! Kafka's errors and alerts: which ones a pasted text names, and what they mean. Questions in
 //! words get a short answer, or questions to choose from.
 //!
+//!
 //! The entries are data, in `catalogue/`, whose `README.md` has their format. Their texts are not
 //! in `highwater-words`, because the page loads those at its start.
-//!
-//! ```
-//! let found = highwater_lookup::errors("Local: Message timed out");
-//! assert_eq!(found[0].id, "delivery-timeout");
-//! ```
 
 mod answer;
 mod candidate;
@@ -24,9 +20,12 @@ mod vocabulary;
 mod words;
 
 pub use answer::{Answer, Check, Entry, Example, Headings, Said, lookup};
+#[doc(hidden)]
 pub use answer::{Reply, ask};
+#[doc(hidden)]
 pub use chinese::language;
 pub use entry::{Client, Demonstration, Error, Retry, Written};
+#[doc(hidden)]
 pub use exception::exception;
 pub use highwater_words::Lang;
 

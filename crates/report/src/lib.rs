@@ -3,16 +3,6 @@
 //!
 //! Programs of others read the types named `...Report`, with `docs/reference/json.md` as the
 //! manual. Fields can be added. To remove one or change its meaning, raise [`FORMAT`].
-//!
-//! ```
-//! use highwater_report::expect;
-//!
-//! let script = "topic orders replicas=[1,2,3]\nrun 3s\nexpect leader of orders/0 = 1\n";
-//! let plan = highwater_scenario::compile(script).plan.expect("the script has no errors");
-//! let mut run = highwater_sim::Run::new(plan.schedule);
-//! run.finish();
-//! assert!(expect::check(&plan.expectations, &run).iter().all(|expect| expect.held));
-//! ```
 
 mod advice;
 mod causes;

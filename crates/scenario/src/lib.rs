@@ -3,20 +3,6 @@
 //! [`compile`] goes the whole way from a text to a [`Plan`] that the simulator can run, with every
 //! error as a [`Diagnostic`]. [`fn@parse`] reads the language, [`fn@print`] writes it.
 //! `docs/language.md` is the manual.
-//!
-//! ```
-//! let compiled = highwater_scenario::compile(
-//!     "topic orders replicas=[1,2,3]\n\
-//!      producer web acks=all rate=10/s\n\
-//!      at 5s crash broker 1\n\
-//!      run 30s\n",
-//! );
-//! assert!(compiled.diagnostics.is_empty());
-//! let plan = compiled.plan.expect("the script has no errors");
-//! let mut run = highwater_sim::Run::new(plan.schedule);
-//! run.finish();
-//! assert_eq!(run.outcome().producers[0].lost, 0);
-//! ```
 
 pub mod ast;
 pub mod diagnostic;

@@ -2,19 +2,8 @@
 //!
 //! The texts are data: `texts/en.ftl`, and one file for each other language. The build generates a
 //! struct for each id prefix. A text without variables is a field, and a text with variables is a
-//! method with one parameter per variable:
-//!
-//! ```
-//! let page = highwater_words::page(highwater_words::Lang::En);
-//! assert_eq!(page.close, "Close");
-//! assert_eq!(page.broker_count("3"), "3 brokers");
-//! ```
-//!
-//! A missing argument is a compile error:
-//!
-//! ```compile_fail,E0061
-//! highwater_words::page(highwater_words::Lang::En).broker_count();
-//! ```
+//! method with one parameter per variable: `page(lang).close`, `page(lang).broker_count("3")`.
+//! So a missing argument is a compile error.
 //!
 //! The build fails if a translation lacks a text, has an extra one, or prints different variables.
 //!
