@@ -122,13 +122,15 @@ pub fn nearest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Opti
         return None;
     }
     let word = word.to_ascii_lowercase();
+    let length = word.chars().count();
+    let most = length.max(3) / 3;
     let score = |candidate: &'a str| {
-        let distance = strsim::damerau_levenshtein(&word, &candidate.to_ascii_lowercase());
-        let close = distance * 3 <= word.chars().count().max(3);
+        let distance = || strsim::damerau_levenshtein(&word, &candidate.to_ascii_lowercase());
+        let close = candidate.chars().count().abs_diff(length) <= most && distance() <= most;
         let similar = strsim::jaro_winkler(&word, candidate) >= 0.9;
         // Such as `rack` for `broker.rack`.
         let is_end = candidate.strip_suffix(&*word).is_some_and(|start| start.ends_with('.'));
-        (close || similar || is_end).then_some((distance, candidate))
+        (close || similar || is_end).then(|| (distance(), candidate))
     };
     let best = known.into_iter().filter_map(score).min();
     best.map(|(_, candidate)| candidate.to_owned())

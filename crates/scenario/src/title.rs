@@ -6,6 +6,8 @@ use crate::secrets::mask;
 use crate::{edit, eras, notes, parse, print};
 use highwater_protocol::order;
 use highwater_words::Lang;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 pub const TITLE_MAX: usize = 60;
 
@@ -189,9 +191,15 @@ pub fn is_origin_of(preset: &Preset, text: &str) -> bool {
 }
 
 fn has_half_of(there: &[&str], preset: &Preset) -> bool {
-    let own = without_comments(preset.script()).0;
-    let lines = statements(&own);
-    lines.iter().filter(|line| there.contains(line)).count() * 2 >= lines.len()
+    thread_local! {
+        /// The examples without their comments, by id. Each text is compared with all of them.
+        static FORMATTED: RefCell<BTreeMap<&'static str, String>> = RefCell::default();
+    }
+    FORMATTED.with_borrow_mut(|all| {
+        let own = all.entry(preset.id).or_insert_with(|| without_comments(preset.script()).0);
+        let lines = statements(own);
+        lines.iter().filter(|line| there.contains(line)).count() * 2 >= lines.len()
+    })
 }
 
 fn statements(formatted: &str) -> Vec<&str> {
