@@ -127,17 +127,19 @@ fn schedules_that_showed_mistakes() {
 
 #[test]
 fn a_rule_left_out_is_noticed() {
+    // Each rule with its check, and a seed that is worth trying first.
     let rules = [
-        ("transactions-bump-epochs", "I28"),
-        ("markers-are-sent-again", "I28"),
-        ("groups-fence-transactions", "I29"),
+        ("transactions-bump-epochs", "I28", 78),
+        ("markers-are-sent-again", "I28", 240),
+        ("groups-fence-transactions", "I29", 15),
     ];
-    for (rule, check) in rules {
+    for (rule, check, first) in rules {
         let is_noticed = |seed| {
             let run = run(&script(seed, &format!("{WITHOUT_SKIPS}feature {rule}=off\n")));
             run.violations().iter().any(|violation| violation.check == check)
         };
-        assert!((0..3_000).any(is_noticed), "nobody missed {rule} in 3,000 schedules");
+        let mut seeds = (first..3_000).chain(0..first);
+        assert!(seeds.any(is_noticed), "nobody missed {rule} in 3,000 schedules");
     }
 }
 
