@@ -172,7 +172,11 @@ fn agree(case: &Case, kafka: &str) -> Result<(), TestCaseError> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig {
+        cases: highwater_testing::cases(256),
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    })]
 
     #[test]
     fn counting_and_simulating_agree(case in cases(), kafka in select(vec!["3.6", "4.3"])) {

@@ -69,7 +69,8 @@ fn measured(script: &str) -> (usize, Option<String>) {
 #[test]
 fn answers_are_short_and_say_nothing_twice() {
     let examples: Vec<String> = presets::all().iter().map(|it| it.script().to_owned()).collect();
-    let scripts = [examples.clone(), (0..300).map(script).collect()].concat();
+    let seeds = 0..u64::from(highwater_testing::cases(300));
+    let scripts = [examples.clone(), seeds.map(script).collect()].concat();
     let all = pool::map_with(pool::cores(), &scripts, || (), |(), script| measured(script));
     let (lengths, broken): (Vec<usize>, Vec<Option<String>>) = all.into_iter().unzip();
     let broken: String = broken.into_iter().flatten().collect();
