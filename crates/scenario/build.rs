@@ -3,6 +3,7 @@
 #![allow(clippy::print_stdout)] // Cargo reads a build script's output
 
 #[path = "src/presets/fingerprint.rs"]
+#[expect(unreachable_pub, reason = "the library exports it")]
 mod fingerprint;
 
 use std::path::Path;

@@ -5,7 +5,8 @@ pub(crate) mod effects;
 pub(crate) mod keys;
 mod view;
 
-pub use view::{App, AppProps};
+pub(crate) use view::App;
+pub(crate) use view::AppProps;
 
 use crate::browser::{
     address, clock, document, dom, engine, file, single, storage, texts, visibility,

@@ -1,56 +1,56 @@
 //! The parts of the page, one a file. They draw what they are given and say what was asked; what
 //! follows from it is decided in the engine.
 
-pub mod about;
-pub mod advice;
-pub mod before_after;
-pub mod cards;
-pub mod charts;
-pub mod compare;
-pub mod decided;
-pub mod details;
-pub mod dialogs;
-pub mod drop;
-pub mod dropdown;
-pub mod editor;
-pub mod empty;
-pub mod events;
-pub mod faults;
-pub mod flow;
+pub(crate) mod about;
+pub(crate) mod advice;
+pub(crate) mod before_after;
+pub(crate) mod cards;
+pub(crate) mod charts;
+pub(crate) mod compare;
+pub(crate) mod decided;
+pub(crate) mod details;
+pub(crate) mod dialogs;
+pub(crate) mod drop;
+pub(crate) mod dropdown;
+pub(crate) mod editor;
+pub(crate) mod empty;
+pub(crate) mod events;
+pub(crate) mod faults;
+pub(crate) mod flow;
 mod gif;
-pub mod groups;
-pub mod header;
+pub(crate) mod groups;
+pub(crate) mod header;
 mod held;
-pub mod icon;
-pub mod legend;
-pub mod lesson;
+pub(crate) mod icon;
+pub(crate) mod legend;
+pub(crate) mod lesson;
 mod linked;
-pub mod losses;
-pub mod messages;
-pub mod metrics;
-pub mod more;
-pub mod number;
-pub mod overview_card;
-pub mod preset_menu;
-pub mod problems;
-pub mod records;
-pub mod reference;
-pub mod release;
-pub mod scrub;
-pub mod settings;
-pub mod share_menu;
-pub mod splitter;
-pub mod stage;
-pub mod story;
-pub mod sweep;
+pub(crate) mod losses;
+pub(crate) mod messages;
+pub(crate) mod metrics;
+pub(crate) mod more;
+pub(crate) mod number;
+pub(crate) mod overview_card;
+pub(crate) mod preset_menu;
+pub(crate) mod problems;
+pub(crate) mod records;
+pub(crate) mod reference;
+pub(crate) mod release;
+pub(crate) mod scrub;
+pub(crate) mod settings;
+pub(crate) mod share_menu;
+pub(crate) mod splitter;
+pub(crate) mod stage;
+pub(crate) mod story;
+pub(crate) mod sweep;
 mod term;
-pub mod tour;
-pub mod transport;
-pub mod tree;
-pub mod verdict;
-pub mod views;
-pub mod why_card;
-pub mod workspace;
+pub(crate) mod tour;
+pub(crate) mod transport;
+pub(crate) mod tree;
+pub(crate) mod verdict;
+pub(crate) mod views;
+pub(crate) mod why_card;
+pub(crate) mod workspace;
 
 use crate::i18n::Texts;
 use crate::text::count;
@@ -108,7 +108,7 @@ fn unlisted(items: usize, x: &Texts) -> Html {
 }
 
 /// A text in which code stands between backticks.
-pub fn prose(text: &str) -> Html {
+pub(crate) fn prose(text: &str) -> Html {
     let part = |(place, part): (usize, &str)| match place % 2 {
         0 => html! { part.to_owned() },
         _ => html! { <code>{ part.to_owned() }</code> },

@@ -4,9 +4,9 @@
 //! browser. Everything else happens in the engine (`web/engine`), which the [`store`] talks to.
 
 pub mod app;
-pub mod browser;
-pub mod components;
-pub mod store;
-pub mod workspace;
+mod browser;
+mod components;
+mod store;
+mod workspace;
 
-pub use highwater_web_messages::{brought, i18n, library, msg, shared, text, view, wire};
+pub(crate) use highwater_web_messages::{brought, i18n, library, msg, shared, text, view, wire};

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// The connection to the engine, and the parts that have queries.
 #[derive(Clone, Default, PartialEq)]
-pub struct Store(Shared<Held>);
+pub(crate) struct Store(Shared<Held>);
 
 /// Takes the number of a query, and its answer.
 type Part = Callback<(u32, Shared<View>)>;
@@ -56,13 +56,18 @@ struct Held {
 
 impl Store {
     /// A store for a part of the page that has another source than the reader's script.
-    pub fn aside() -> Store {
+    pub(crate) fn aside() -> Store {
         Store(Shared::new(Held { is_aside: true, ..Held::default() }))
     }
 
     /// Has the engine run the script of a fragment for the store `guest`. Returns the way to end
     /// that.
-    pub fn invite(&self, guest: &Store, fragment: String, hear: Callback<Response>) -> Request {
+    pub(crate) fn invite(
+        &self,
+        guest: &Store,
+        fragment: String,
+        hear: Callback<Response>,
+    ) -> Request {
         let (number, host) = (self.0.guest.borrow().0 + 1, self.clone());
         self.0.guest.replace((number, hear));
         self.request(Request::Invite(number, fragment));
@@ -73,13 +78,13 @@ impl Store {
     }
 
     /// Sends all requests to the engine this way, those made before too.
-    pub fn connect(&self, connection: Callback<Vec<Request>>) {
+    pub(crate) fn connect(&self, connection: Callback<Vec<Request>>) {
         if self.0.connection.set(connection).is_ok() {
             self.flush();
         }
     }
 
-    pub fn send(&self, msg: Msg) {
+    pub(crate) fn send(&self, msg: Msg) {
         if msg.is_once() && dom::is_repeated_click() {
             return;
         }
@@ -116,7 +121,7 @@ impl Store {
     }
 
     /// Requests of the same moment leave together.
-    pub fn request(&self, request: Request) {
+    pub(crate) fn request(&self, request: Request) {
         self.0.outbox.borrow_mut().push(request);
         self.tell_whether_settled();
         if self.0.outbox.borrow().len() == 1 {
@@ -151,7 +156,7 @@ impl Store {
     }
 
     /// Has a query answered once.
-    pub fn ask(&self, query: Query, then: impl Fn(&View) + 'static) {
+    pub(crate) fn ask(&self, query: Query, then: impl Fn(&View) + 'static) {
         let store = self.clone();
         self.watch(query, move |(number, view)| {
             store.unwatch(number);
@@ -160,12 +165,12 @@ impl Store {
     }
 
     /// How many messages were sent to the engine.
-    pub fn sent(&self) -> u32 {
+    pub(crate) fn sent(&self) -> u32 {
         self.0.sent.get()
     }
 
     /// How many messages the engine has handled.
-    pub fn handled(&self) -> u32 {
+    pub(crate) fn handled(&self) -> u32 {
         self.0.handled.get()
     }
 
@@ -175,17 +180,17 @@ impl Store {
     }
 
     /// The instant to which the reader has moved, as long as the engine has not followed.
-    pub fn sought(&self) -> Option<Time> {
+    pub(crate) fn sought(&self) -> Option<Time> {
         self.0.sought.get().map(|(_, time)| time)
     }
 
     /// The page as a whole, once the engine has said what it is.
-    pub fn page(&self) -> Option<Page> {
+    pub(crate) fn page(&self) -> Option<Page> {
         self.0.page.borrow().as_ref().and_then(|(_, view)| page(view))
     }
 
     /// Whether the engine has handled every message, and every part shows the answer to its query.
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         let is_handled = self.handled() == self.sent() && self.0.coming.get() == 0;
         self.0.drawn.get() && self.0.open.borrow().is_empty() && is_handled
     }
@@ -203,7 +208,7 @@ impl Store {
     }
 
     /// Takes over the answers of the engine. Returns what the browser has to do next.
-    pub fn hear(&self, response: Response) -> Vec<Effect> {
+    pub(crate) fn hear(&self, response: Response) -> Vec<Effect> {
         let held = &self.0;
         held.handled.set(response.handled);
         for (number, view) in response.views {
@@ -252,7 +257,7 @@ fn page(view: &View) -> Option<Page> {
 /// Tells the store when its answers are drawn. Yew runs the effect of the root after it has drawn
 /// all parts, and after their effects, which make their queries.
 #[hook]
-pub fn use_root(store: &Store) {
+pub(crate) fn use_root(store: &Store) {
     let (store, redraw) = (store.clone(), use_force_update());
     use_effect(move || {
         store.0.root.get_or_init(|| redraw);
@@ -275,13 +280,13 @@ pub(crate) fn use_measure(measure: Callback<()>) {
 
 /// The store of the page.
 #[hook]
-pub fn use_store() -> Store {
+pub(crate) fn use_store() -> Store {
     use_context().expect("every part is on a page with a store")
 }
 
 /// What every part of the page knows, and how it says what the reader does.
 #[derive(Clone, PartialEq)]
-pub struct Ui {
+pub(crate) struct Ui {
     pub lang: Lang,
     /// In a frame of another page there are no lists and no editor.
     pub embed: bool,
@@ -292,12 +297,12 @@ pub struct Ui {
 
 impl Ui {
     /// A handler that says this.
-    pub fn say<E: 'static>(&self, msg: Msg) -> Callback<E> {
+    pub(crate) fn say<E: 'static>(&self, msg: Msg) -> Callback<E> {
         self.on.reform(move |_| msg.clone())
     }
 
     /// A handler that says what was chosen or written in a field.
-    pub fn value<E: AsRef<Event> + 'static>(
+    pub(crate) fn value<E: AsRef<Event> + 'static>(
         &self,
         msg: impl Fn(String) -> Msg + 'static,
     ) -> Callback<E> {
@@ -305,7 +310,10 @@ impl Ui {
     }
 
     /// A handler that may, or may not, ask for something.
-    pub fn maybe<E: 'static>(&self, asks: impl Fn(E) -> Option<Msg> + 'static) -> Callback<E> {
+    pub(crate) fn maybe<E: 'static>(
+        &self,
+        asks: impl Fn(E) -> Option<Msg> + 'static,
+    ) -> Callback<E> {
         let on = self.on.clone();
         Callback::from(move |event| asks(event).into_iter().for_each(|msg| on.emit(msg)))
     }
@@ -313,7 +321,7 @@ impl Ui {
 
 /// What the part knows, and the texts in the reader's language.
 #[hook]
-pub fn use_ui() -> (Ui, &'static Texts) {
+pub(crate) fn use_ui() -> (Ui, &'static Texts) {
     let ui: Ui = use_context().expect("every part is on a page");
     let x = i18n::texts(ui.lang);
     (ui, x)
@@ -321,7 +329,7 @@ pub fn use_ui() -> (Ui, &'static Texts) {
 
 /// Whether something is on, at first not, and a handler that switches it.
 #[hook]
-pub fn use_switch<E: 'static>() -> (bool, Callback<E>) {
+pub(crate) fn use_switch<E: 'static>() -> (bool, Callback<E>) {
     let on = use_state(|| false);
     (*on, Callback::from(move |_| on.set(!*on)))
 }
@@ -330,7 +338,7 @@ pub fn use_switch<E: 'static>() -> (bool, Callback<E>) {
 /// same element, and names it as `data-opener`: see [`dom::opener`]. If it has the focus when it
 /// goes, the focus returns to the button; it can be closed before it has opened.
 #[hook]
-pub fn use_popup(opener: &str) -> NodeRef {
+pub(crate) fn use_popup(opener: &str) -> NodeRef {
     let node = use_node_ref();
     let (popup, opener) = (node.clone(), opener.to_owned());
     use_effect_with((), move |()| {
@@ -346,7 +354,7 @@ pub fn use_popup(opener: &str) -> NodeRef {
 /// The answer to a part's query; [`View::Nothing`] at first. The part is drawn again when it
 /// changes. If it asks something else, it goes on showing the last answer until that is answered.
 #[hook]
-pub fn use_view(query: Query) -> Shared<View> {
+pub(crate) fn use_view(query: Query) -> Shared<View> {
     let store = use_store();
     let view = use_state(Shared::<View>::default);
     let shown = view.setter();
@@ -365,6 +373,6 @@ pub fn use_view(query: Query) -> Shared<View> {
 
 /// The page as a whole, once the engine has said what it is.
 #[hook]
-pub fn use_page() -> Option<Page> {
+pub(crate) fn use_page() -> Option<Page> {
     page(&use_view(Query::Page))
 }

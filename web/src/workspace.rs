@@ -20,7 +20,7 @@ use yew::Callback;
 const REST_MS: i32 = 600;
 
 #[derive(Clone, Copy, PartialEq, Default)]
-pub enum Stage {
+pub(crate) enum Stage {
     #[default]
     Idle,
     /// With the share that is done, if that is known.
@@ -30,14 +30,14 @@ pub enum Stage {
 }
 
 /// A patch that was applied, and how things were before.
-pub struct Applied {
+pub(crate) struct Applied {
     pub patch: Patch,
     pub counts: Vec<(String, usize)>,
     edits: Vec<(String, String)>,
 }
 
 #[derive(Clone, Default)]
-pub struct Workspace {
+pub(crate) struct Workspace {
     engine: Store,
     readers: Option<Readers>,
     pub files: Vec<File>,
@@ -72,17 +72,17 @@ thread_local! {
     static WORKSPACE: RefCell<Workspace> = RefCell::default();
 }
 
-pub fn read<T>(read: impl FnOnce(&Workspace) -> T) -> T {
+pub(crate) fn read<T>(read: impl FnOnce(&Workspace) -> T) -> T {
     WORKSPACE.with_borrow(read)
 }
 
-pub fn change(change: impl FnOnce(&mut Workspace)) {
+pub(crate) fn change(change: impl FnOnce(&mut Workspace)) {
     WORKSPACE.with_borrow_mut(change);
     read(|it| it.redraw.clone()).emit(());
 }
 
 /// Takes what is pasted or dropped, for as long as there is a page.
-pub fn listen(engine: &Store) {
+pub(crate) fn listen(engine: &Store) {
     change(|it| it.engine = engine.clone());
     brought::listen(|brought| match brought {
         Brought::Files(files) if files.len() == 1 && files[0].type_().starts_with("image/") => {
@@ -122,7 +122,7 @@ impl Workspace {
 
     /// Files join those of an open workspace, and otherwise take their place, unless these were
     /// edited.
-    pub fn take(&mut self, brought: Brought) {
+    pub(crate) fn take(&mut self, brought: Brought) {
         self.checks = self.engine.page().is_some_and(|page| page.desk == Desk::Brought);
         if !self.checks && self.edits.is_empty() {
             self.files.clear();
@@ -155,25 +155,25 @@ impl Workspace {
     }
 
     /// Removes a file, or a folder whose name ends with `/`.
-    pub fn remove(&mut self, origin: &str) {
+    pub(crate) fn remove(&mut self, origin: &str) {
         self.forget(|name| name == origin || origin.ends_with('/') && name.starts_with(origin));
         (self.checks, self.answer, self.place) = (true, None, None);
         self.check();
     }
 
-    pub fn look_up(&mut self, text: String) {
+    pub(crate) fn look_up(&mut self, text: String) {
         (self.search, self.answer, self.applied) = (Some(text), None, None);
         self.engine.send(Msg::Desk(Desk::Brought));
         self.ask();
     }
 
     /// Reads the files as they are now.
-    pub fn check(&mut self) {
+    pub(crate) fn check(&mut self) {
         (self.search, self.applied) = (None, None);
         self.ask();
     }
 
-    pub fn ask(&mut self) {
+    pub(crate) fn ask(&mut self) {
         let lang = self.lang();
         self.rest.take().into_iter().for_each(clock::cancel);
         if self.stage != Stage::Idle || self.readers.as_ref().is_some_and(|it| it.lang != lang) {
@@ -198,14 +198,14 @@ impl Workspace {
     }
 
     /// Asks again if the answer is in another language.
-    pub fn speak(&mut self, lang: Lang) {
+    pub(crate) fn speak(&mut self, lang: Lang) {
         if self.readers.as_ref().is_some_and(|readers| readers.lang != lang) {
             self.applied = None;
             self.ask();
         }
     }
 
-    pub fn stop(&mut self, stage: Stage) {
+    pub(crate) fn stop(&mut self, stage: Stage) {
         self.readers.take().into_iter().for_each(Readers::stop);
         self.stage = stage;
     }
@@ -247,12 +247,12 @@ impl Workspace {
     }
 
     /// The text of a file that can be edited.
-    pub fn text(&self, name: &str) -> Option<&str> {
+    pub(crate) fn text(&self, name: &str) -> Option<&str> {
         let (_, read) = self.answer.as_ref()?.files.iter().find(|(own, _)| own == name)?;
         Some(edit_of(&self.edits, name).unwrap_or(read))
     }
 
-    pub fn edit(&mut self, name: String, text: String) {
+    pub(crate) fn edit(&mut self, name: String, text: String) {
         self.edits.retain(|(own, _)| *own != name);
         self.edits.push((name.clone(), text));
         (self.place, self.checks) = (Some(Place { file: name, line: 0 }), true);
@@ -260,7 +260,7 @@ impl Workspace {
         self.rest.replace(later).into_iter().for_each(clock::cancel);
     }
 
-    pub fn visit(&mut self, place: Place) {
+    pub(crate) fn visit(&mut self, place: Place) {
         self.quote.clear();
         if let Some(readers) = self.readers.as_ref().filter(|_| self.text(&place.file).is_none()) {
             readers.quote(&place.file, place.line);
@@ -268,7 +268,7 @@ impl Workspace {
         (self.place, self.visits) = (Some(place), self.visits + 1);
     }
 
-    pub fn act(&mut self, does: &Does) {
+    pub(crate) fn act(&mut self, does: &Does) {
         match does {
             Does::Play(fragment) => self.engine.send(Msg::Play(fragment.clone())),
             Does::ApplyPatch => self.apply(),
@@ -292,7 +292,7 @@ impl Workspace {
     }
 
     /// Whether the answer is that of the files as they are.
-    pub fn is_current(&self) -> bool {
+    pub(crate) fn is_current(&self) -> bool {
         self.stage == Stage::Idle && self.rest.is_none()
     }
 
@@ -309,7 +309,7 @@ impl Workspace {
         self.ask();
     }
 
-    pub fn undo_patch(&mut self) {
+    pub(crate) fn undo_patch(&mut self) {
         if let Some(applied) = self.applied.take() {
             self.edits = applied.edits.clone();
             self.ask();

@@ -51,7 +51,7 @@ pub fn run(
 }
 
 /// Builds the tool with the page in dist/, and returns its path.
-pub fn build(context: &Context, target: Option<&str>, profile: &str) -> Result<PathBuf> {
+pub(crate) fn build(context: &Context, target: Option<&str>, profile: &str) -> Result<PathBuf> {
     let mut cargo = Command::new("cargo");
     cargo.current_dir(&context.root).args(["build", "--profile", profile, "--locked"]);
     cargo.args(["--package", "highwater-cli", "--features", "page"]);

@@ -20,4 +20,4 @@ pub mod size;
 pub mod soak;
 pub mod test;
 pub mod tidy;
-pub mod workshop;
+mod workshop;

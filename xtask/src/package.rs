@@ -31,7 +31,7 @@ pub fn run(context: &Context, platform: Platform) -> Result<bool> {
 ///
 /// # Errors
 /// If it cannot be built.
-pub fn build(workshop: &Workshop, platform: Platform) -> Result<PathBuf> {
+pub(crate) fn build(workshop: &Workshop, platform: Platform) -> Result<PathBuf> {
     process::run(workshop.cargo_for_wasm("build", "wasm-release").arg("--lib"))?;
     let folder = bind(workshop, "wasm-release", platform)?;
     let module = folder.join(MODULE);
@@ -49,7 +49,7 @@ const DISPOSABLE: &str = "/// <reference lib=\"esnext.disposable\" />\n";
 ///
 /// # Errors
 /// If it cannot be written.
-pub fn bind(workshop: &Workshop, profile: &str, platform: Platform) -> Result<PathBuf> {
+pub(crate) fn bind(workshop: &Workshop, profile: &str, platform: Platform) -> Result<PathBuf> {
     let target = target_folder(workshop)?;
     // wasm-bindgen calls it as our command line does.
     let name = platform.to_possible_value().context("every platform has a name")?;
@@ -97,7 +97,7 @@ fn with_repository(manifest: &str, address: &str) -> String {
 }
 
 /// Where cargo puts what it builds.
-pub fn target_folder(workshop: &Workshop) -> Result<PathBuf> {
+pub(crate) fn target_folder(workshop: &Workshop) -> Result<PathBuf> {
     let mut cargo = workshop.command("cargo");
     let told = process::output(cargo.args(["metadata", "--format-version", "1", "--no-deps"]))?;
     let told: serde_json::Value = serde_json::from_str(&told).context("reading cargo metadata")?;

@@ -18,14 +18,14 @@ fn shown(command: &Command) -> String {
 }
 
 /// The first of these programs that is on PATH. A name can be an absolute path too.
-pub fn find(names: &[&str]) -> Option<PathBuf> {
+pub(crate) fn find(names: &[&str]) -> Option<PathBuf> {
     let folders: Vec<PathBuf> = env::split_paths(&env::var_os("PATH")?).collect();
     let mut paths = names.iter().flat_map(|name| folders.iter().map(move |it| it.join(name)));
     paths.find(|path| path.is_file())
 }
 
 /// Puts `nice` before a command.
-pub fn lower_priority(command: &mut Command) {
+pub(crate) fn lower_priority(command: &mut Command) {
     let mut nice = Command::new("nice");
     nice.args(["-n", "5"]).arg(command.get_program()).args(command.get_args());
     nice.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
@@ -44,7 +44,7 @@ pub fn status(command: &mut Command) -> Result<ExitStatus> {
 }
 
 /// Runs a command that has to succeed; all that it says goes to our standard error.
-pub fn run(command: &mut Command) -> Result<()> {
+pub(crate) fn run(command: &mut Command) -> Result<()> {
     let status = status(command.stdout(io::stderr()))?;
     if !status.success() {
         bail!("`{}` failed ({status})", shown(command));
@@ -56,7 +56,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 ///
 /// # Errors
 /// If it cannot be started or does not succeed.
-pub fn output(command: &mut Command) -> Result<String> {
+pub(crate) fn output(command: &mut Command) -> Result<String> {
     command.stdin(Stdio::null());
     let output = command.output().with_context(|| format!("cannot start `{}`", shown(command)))?;
     if !output.status.success() {
@@ -67,7 +67,7 @@ pub fn output(command: &mut Command) -> Result<String> {
 }
 
 /// Runs a command and hands each line that it prints to `each`.
-pub fn lines(command: &mut Command, mut each: impl FnMut(&str)) -> Result<ExitStatus> {
+pub(crate) fn lines(command: &mut Command, mut each: impl FnMut(&str)) -> Result<ExitStatus> {
     let mut child = spawn(command.stdout(Stdio::piped()))?;
     let mut reader = BufReader::new(child.stdout.take().context("a pipe was asked for")?);
     let mut line = Vec::new();
@@ -82,7 +82,7 @@ pub fn lines(command: &mut Command, mut each: impl FnMut(&str)) -> Result<ExitSt
 ///
 /// # Errors
 /// If it does not succeed, or stands still for too long.
-pub fn run_patiently(
+pub(crate) fn run_patiently(
     command: &mut Command,
     patience: Duration,
     progress: impl Fn() -> u64,

@@ -76,7 +76,7 @@ pub fn run(context: &Context, needs: &[Need]) -> Result<Workshop> {
 ///
 /// # Errors
 /// If they can't be installed, or may not be.
-pub fn program(context: &Context, names: &[&str], packages: &[&str]) -> Result<PathBuf> {
+pub(crate) fn program(context: &Context, names: &[&str], packages: &[&str]) -> Result<PathBuf> {
     if process::find(names).is_none() {
         debian::install(context, packages).with_context(|| format!("{} is missing", names[0]))?;
     }

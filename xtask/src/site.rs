@@ -22,7 +22,7 @@ pub fn run(context: &Context, base: Option<&str>) -> Result<bool> {
 ///
 /// # Errors
 /// If something cannot be built.
-pub fn build(context: &Context, base: Option<&str>) -> Result<PathBuf> {
+pub(crate) fn build(context: &Context, base: Option<&str>) -> Result<PathBuf> {
     let workshop = setup::run(context, &[Need::Wasm])?;
     let package = package::build(&workshop, Platform::Web)?;
     let documents = context.root.join("site");

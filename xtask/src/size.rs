@@ -18,7 +18,7 @@ pub fn print(context: &Context) -> Command {
 }
 
 /// Also fails if the first load is above the limit, or the manual states other sizes.
-pub fn check(context: &Context) -> Command {
+pub(crate) fn check(context: &Context) -> Command {
     let mut node = print(context);
     node.arg("--check");
     node

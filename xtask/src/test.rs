@@ -19,7 +19,7 @@ use tally::Tally;
 pub use parts::Part;
 
 /// Crates for the browser. All others are the workspace's default members.
-pub const BROWSER_CRATES: [&str; 5] = [
+pub(crate) const BROWSER_CRATES: [&str; 5] = [
     "highwater-wasm",
     "highwater-web",
     "highwater-web-engine",
@@ -28,7 +28,7 @@ pub const BROWSER_CRATES: [&str; 5] = [
 ];
 
 /// Crates for the browser that are default members too, since their tests also run natively.
-pub const ALSO_NATIVE: [&str; 2] = ["highwater-web-engine", "highwater-web-messages"];
+pub(crate) const ALSO_NATIVE: [&str; 2] = ["highwater-web-engine", "highwater-web-messages"];
 
 /// Cargo's profile for the package and the tests in WebAssembly. The quick page has it too.
 const QUICK_PROFILE: &str = "wasm-quick";

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 /// The target of the page.
-pub const TARGET: &str = "wasm32-unknown-unknown";
+pub(crate) const TARGET: &str = "wasm32-unknown-unknown";
 
 /// What the setup found: variables for the commands that build or test for wasm. Native commands
 /// use plain `cargo` with the pinned toolchain.
@@ -22,28 +22,28 @@ pub struct Workshop {
 
 impl Workshop {
     /// A workshop without anything set up.
-    pub fn new(context: &Context) -> Workshop {
+    pub(crate) fn new(context: &Context) -> Workshop {
         Workshop { root: context.root.clone(), variables: Vec::new(), path: Vec::new() }
     }
 
     /// Sets a variable for all commands.
-    pub fn set(&mut self, name: &'static str, value: impl Into<OsString>) {
+    pub(crate) fn set(&mut self, name: &'static str, value: impl Into<OsString>) {
         self.variables.push((name, value.into()));
     }
 
-    pub fn has(&self, variable: &str) -> bool {
+    pub(crate) fn has(&self, variable: &str) -> bool {
         self.variables.iter().any(|(name, _)| *name == variable)
     }
 
     /// Programs in `folder` are found before the user's own of the same name.
-    pub fn prefer(&mut self, folder: PathBuf) {
+    pub(crate) fn prefer(&mut self, folder: PathBuf) {
         if !self.path.contains(&folder) {
             self.path.push(folder);
         }
     }
 
     /// A command at the root of the checkout that sees the tools.
-    pub fn command(&self, program: &str) -> Command {
+    pub(crate) fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
         command.current_dir(&self.root).env("PATH", self.path());
         command.envs(self.variables.iter().map(|(name, value)| (name, value)));
@@ -52,7 +52,7 @@ impl Workshop {
 
     /// A command of Cargo for the browser. It names the same packages as `web/js/programs.mjs`, so
     /// that their crates have the same features and are built once.
-    pub fn cargo_for_wasm(&self, command: &str, profile: &str) -> Command {
+    pub(crate) fn cargo_for_wasm(&self, command: &str, profile: &str) -> Command {
         let mut cargo = self.command("cargo");
         cargo.args([command, "--target", TARGET, "--profile", profile]);
         cargo.args(BROWSER_CRATES.into_iter().flat_map(|name| ["--package", name]));

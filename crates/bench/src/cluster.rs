@@ -6,13 +6,13 @@ use highwater_sim::{Recording, Run, Schedule};
 
 /// Three brokers, one partition on all of them, one producer with `acks=all`; links as fast as
 /// the probe's.
-pub fn schedule(seconds: u64, rate: u64, linger_ms: u64) -> Schedule {
+pub(crate) fn schedule(seconds: u64, rate: u64, linger_ms: u64) -> Schedule {
     let producer = format!("rate={rate}/s linger.ms={linger_ms} partition=0");
     compiled("topic records replicas=[1,2,3]", &producer, seconds)
 }
 
 /// Fifty brokers, 500 partitions on three each, one producer that writes to all of them.
-pub fn large(seconds: u64, rate: u64) -> Schedule {
+pub(crate) fn large(seconds: u64, rate: u64) -> Schedule {
     let replicas = |first: u16| [0, 1, 2].map(|i| (first + i) % 50 + 1);
     let replicas: Vec<[u16; 3]> = (0..500).map(replicas).collect();
     let topic = format!("brokers 1..50\ntopic records replicas={replicas:?}");
@@ -29,13 +29,13 @@ fn compiled(cluster: &str, producer: &str, seconds: u64) -> Schedule {
 }
 
 /// Runs a schedule to its end, with history and facts.
-pub fn run(schedule: Schedule) -> Run {
+pub(crate) fn run(schedule: Schedule) -> Run {
     let mut run = Run::new(schedule);
     run.finish();
     run
 }
 
-pub fn checked(schedule: Schedule) -> Run {
+pub(crate) fn checked(schedule: Schedule) -> Run {
     let mut run = Run::checking(schedule, Recording::default());
     run.finish();
     run
@@ -45,7 +45,7 @@ pub fn checked(schedule: Schedule) -> Run {
 ///
 /// # Errors
 /// If it left its work undone: then its time means nothing.
-pub fn work_of(run: &Run, records: u64) -> Result<String, String> {
+pub(crate) fn work_of(run: &Run, records: u64) -> Result<String, String> {
     let outcome = run.outcome();
     let producer = outcome.producers.first().ok_or("it has no producer")?;
     let acknowledged = producer.acknowledged;

@@ -7,8 +7,8 @@ use std::fmt::Write;
 use std::time::Duration;
 
 /// Ten times the partitions may take this many times the time, and the memory.
-pub const GOAL: f64 = 15.0;
-pub const SIZES: [u32; 2] = [20_000, 200_000];
+pub(crate) const GOAL: f64 = 15.0;
+pub(crate) const SIZES: [u32; 2] = [20_000, 200_000];
 const BROKERS: u32 = 99;
 
 /// Brokers in three racks, and topics of 50 partitions in random places, as after a rebalance.
@@ -36,7 +36,7 @@ fn listing(partitions: u32) -> String {
 ///
 /// # Errors
 /// If the racks' failures stopped too few partitions.
-pub fn everything(partitions: u32) -> (Duration, Result<String, String>) {
+pub(crate) fn everything(partitions: u32) -> (Duration, Result<String, String>) {
     let text = listing(partitions);
     let inputs = [Input { name: "listing", text: &text }];
     let (time, report) = timed(|| drill(&read(&inputs, None), &inputs, &Options::default()));

@@ -5,13 +5,13 @@ use highwater_sim::Run;
 use std::time::Duration;
 
 /// A run with a group, or with transactions, may take this many times as long.
-pub const GOAL: f64 = 1.5;
+pub(crate) const GOAL: f64 = 1.5;
 
 /// CPU time to run a cluster with a producer and a consumer that have these settings.
 ///
 /// # Errors
 /// If the consumer hasn't read nearly everything.
-pub fn clients(
+pub(crate) fn clients(
     [producer, consumer]: [&str; 2],
     seconds: u64,
     rate: u64,

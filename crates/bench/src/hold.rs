@@ -3,14 +3,14 @@
 use crate::queue::Queue;
 use highwater_protocol::random::SplitMix64;
 
-pub const TURNS: u64 = 5_000_000;
+pub(crate) const TURNS: u64 = 5_000_000;
 /// Events in the queue: as many as a small cluster holds, and some.
 const HELD: u64 = 64;
 /// Longest delay, in nanoseconds.
 const SPAN: u32 = 1_000_000;
 
 /// Turns the queue over; the sum keeps the compiler from leaving it out.
-pub fn run() -> u64 {
+pub(crate) fn run() -> u64 {
     let mut random = SplitMix64::new(7);
     let mut queue = Queue::new();
     for event in 0..HELD {

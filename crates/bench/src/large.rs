@@ -10,8 +10,8 @@ use highwater_sim::{Recording, Run};
 use std::time::Duration;
 
 const IDLE: [&str; 2] = ["1,000 idle partitions", "20 idle partitions"];
-pub const ROLL: &str = "roll, 1,950 partitions";
-pub const THIRTY_ALONE: &str = "tenfold faults, alone";
+pub(crate) const ROLL: &str = "roll, 1,950 partitions";
+pub(crate) const THIRTY_ALONE: &str = "tenfold faults, alone";
 const THIRTY: [&str; 2] = ["tenfold faults", THIRTY_ALONE];
 const USUAL: &str = "tenfold nothing";
 const TENFOLD: [&str; 4] = ["tenfold partitions", "tenfold records", "tenfold length", THIRTY[0]];
@@ -60,7 +60,7 @@ fn failing(partitions: u32, rate: u32, seconds: u32, faults: usize) -> String {
     )
 }
 
-pub fn rows() -> impl Iterator<Item = Row> {
+pub(crate) fn rows() -> impl Iterator<Item = Row> {
     let scripts = [
         (IDLE[0], idle(1_000)),
         (IDLE[1], idle(20)),
@@ -99,7 +99,7 @@ fn answer(script: &str, has_trials: bool) -> (Duration, Result<String, String>) 
 }
 
 /// Whether the goals of the rows that ran were met.
-pub fn report(rows: &[Row]) -> bool {
+pub(crate) fn report(rows: &[Row]) -> bool {
     let mut good = report_ratio(rows, "causes to run, thirty", THIRTY, THIRTY_LIMITS[0]);
     good &= report_ratio(rows, "1,000 idle to 20", IDLE, 2.0);
     good &= crate::memory::report_ratio(rows, IDLE, 2.0);

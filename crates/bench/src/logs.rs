@@ -9,8 +9,8 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 /// The bytes of each row, and its files.
-pub const SIZES: [Size; 3] = [(100_000_000, 1), (1_000_000_000, 1), (150_000_000, 5_000)];
-pub const ROWS: [&str; 3] = ["logs, 100 MB", "logs, 1 GB", "logs, 5,000 files"];
+pub(crate) const SIZES: [Size; 3] = [(100_000_000, 1), (1_000_000_000, 1), (150_000_000, 5_000)];
+pub(crate) const ROWS: [&str; 3] = ["logs, 100 MB", "logs, 1 GB", "logs, 5,000 files"];
 /// The larger may take this many times as long as the smaller, and as `grep` takes.
 const GROWTH_GOAL: f64 = 12.0;
 const GREP_GOAL: f64 = 10.0;
@@ -86,7 +86,7 @@ fn changes(path: &Path) -> io::Result<usize> {
 ///
 /// # Errors
 /// If a change is missing from the report.
-pub fn read(size: Size) -> (Duration, Result<String, String>) {
+pub(crate) fn read(size: Size) -> (Duration, Result<String, String>) {
     let measured = with_log(size, |path, written| {
         let (time, found) = timed(|| changes(path));
         let (found, did) = found.map(|found| (found, format!("{found} of {written} changes")))?;
@@ -105,7 +105,7 @@ fn grep(path: &Path) -> io::Result<Duration> {
 }
 
 /// Whether the goals of the rows that ran were met.
-pub fn report(rows: &[Row]) -> bool {
+pub(crate) fn report(rows: &[Row]) -> bool {
     let best = |name| rows.iter().find(|row| row.name == name).map(|row| row.best.as_secs_f64());
     let within = |what, ratio: f64, goal: f64| {
         tell(what, &format!("{ratio:.1} x"), &goal.to_string(), ratio <= goal)

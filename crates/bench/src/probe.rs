@@ -13,19 +13,19 @@ const FETCH_WAIT: u64 = 500_000_000;
 /// How often the leader looks for laggards.
 const LAG_CHECK: u64 = 5_000_000_000;
 /// A message takes this long, and up to [`LINK_SPREAD`] more.
-pub const LINK_LEAST: u64 = 200_000;
+pub(crate) const LINK_LEAST: u64 = 200_000;
 /// What chance adds to a message's time.
-pub const LINK_SPREAD: u32 = 300_000;
+pub(crate) const LINK_SPREAD: u32 = 300_000;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Setting {
+pub(crate) struct Setting {
     pub seconds: u64,
     pub rate: u64,
     pub history: bool,
 }
 
 #[derive(Debug)]
-pub struct Outcome {
+pub(crate) struct Outcome {
     pub events: u64,
     pub acknowledged: u64,
     pub history: Vec<Change>,
@@ -35,7 +35,7 @@ pub struct Outcome {
 
 impl Outcome {
     /// The end of the leader's log by the recorded changes, and the instant of the last of them.
-    pub fn recorded(&self) -> (u64, u64) {
+    pub(crate) fn recorded(&self) -> (u64, u64) {
         let appends = self.history.iter().filter(|change| change.series == 0);
         let log_end = appends.map(|change| u64::from(change.by)).sum();
         (log_end, self.history.last().map_or(0, |change| change.at))
@@ -44,7 +44,7 @@ impl Outcome {
 
 /// One change of one series, in 16 bytes.
 #[derive(Clone, Copy, Debug)]
-pub struct Change {
+pub(crate) struct Change {
     /// When, in nanoseconds.
     pub at: u64,
     /// Which: twice the replica (0 leads), plus 1 for the high watermark.
@@ -90,7 +90,7 @@ struct Probe {
     outcome: Outcome,
 }
 
-pub fn run(setting: Setting) -> Outcome {
+pub(crate) fn run(setting: Setting) -> Outcome {
     let mut probe = Probe {
         setting,
         queue: Queue::new(),

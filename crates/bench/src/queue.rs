@@ -5,7 +5,7 @@ use std::collections::BinaryHeap;
 
 /// Events in the future, and the present instant in nanoseconds.
 #[derive(Debug)]
-pub struct Queue<E> {
+pub(crate) struct Queue<E> {
     heap: BinaryHeap<Entry<E>>,
     pushed: u64,
     popped: u64,
@@ -20,28 +20,28 @@ struct Entry<E> {
 }
 
 impl<E> Queue<E> {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Queue { heap: BinaryHeap::new(), pushed: 0, popped: 0, now: 0 }
     }
 
     /// The instant of the event popped last, in nanoseconds.
-    pub fn now(&self) -> u64 {
+    pub(crate) fn now(&self) -> u64 {
         self.now
     }
 
-    pub fn popped(&self) -> u64 {
+    pub(crate) fn popped(&self) -> u64 {
         self.popped
     }
 
     /// Schedules an event `delay` nanoseconds from now.
     #[inline]
-    pub fn push(&mut self, delay: u64, event: E) {
+    pub(crate) fn push(&mut self, delay: u64, event: E) {
         self.pushed += 1;
         self.heap.push(Entry { at: self.now + delay, number: self.pushed, event });
     }
 
     #[inline]
-    pub fn pop(&mut self) -> Option<E> {
+    pub(crate) fn pop(&mut self) -> Option<E> {
         let Entry { at, event, .. } = self.heap.pop()?;
         self.now = at;
         self.popped += 1;

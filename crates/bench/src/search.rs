@@ -18,7 +18,7 @@ const SCHEDULES: u64 = 2_000;
 ///
 /// # Errors
 /// If a schedule does harm: there is nothing to measure then.
-pub fn schedules(faults: &str) -> (Duration, Result<String, String>) {
+pub(crate) fn schedules(faults: &str) -> (Duration, Result<String, String>) {
     let space = Space::around(SCRIPT, faults.parse().expect("a budget")).expect("a valid script");
     let search = Search { space, numbers: numbers(0, SCHEDULES), findings_max: 1 };
     let (time, report) = timed(|| search.run(1, |_| {}));
@@ -43,7 +43,7 @@ run 30s
 ///
 /// # Errors
 /// If the loss isn't decided by the crash: then something else was measured.
-pub fn odds_of_a_loss() -> (Duration, Result<String, String>) {
+pub(crate) fn odds_of_a_loss() -> (Duration, Result<String, String>) {
     let (time, odds) = timed(|| odds(LOSS, FUTURES));
     let moments = odds.filter(|odds| odds.decided().is_some()).map_or(0, |odds| odds.moments.len());
     let did = format!("{moments} moments");

@@ -8,13 +8,13 @@ use highwater_sim::{Recording, Run};
 use std::time::Duration;
 
 /// Ten times the partitions may take this many times as long.
-pub const GOAL: f64 = 15.0;
+pub(crate) const GOAL: f64 = 15.0;
 
 /// CPU time to run a script with this many partitions and explain everything in it.
 ///
 /// # Errors
 /// If there is less to explain than there are partitions.
-pub fn everything(partitions: usize) -> (Duration, Result<String, String>) {
+pub(crate) fn everything(partitions: usize) -> (Duration, Result<String, String>) {
     let script = format!(
         "topic orders partitions={partitions} replication.factor=3
          producer web acks=1 rate=100/s
@@ -36,7 +36,7 @@ pub fn everything(partitions: usize) -> (Duration, Result<String, String>) {
 
 /// A run with five faults and its causes may take this many times as long as the run alone. It
 /// takes about six times as long, and measurements differ by a few percent.
-pub const CAUSES_GOAL: f64 = 7.0;
+pub(crate) const CAUSES_GOAL: f64 = 7.0;
 
 /// Three faults lose records together, a fourth stops writes later, and one plays no part.
 const FIVE_FAULTS: &str = "brokers 1..4
@@ -53,7 +53,7 @@ const FIVE_FAULTS: &str = "brokers 1..4
 ///
 /// # Errors
 /// If the verdict doesn't name the four faults that do harm.
-pub fn five_faults(with_causes: bool) -> (Duration, Result<String, String>) {
+pub(crate) fn five_faults(with_causes: bool) -> (Duration, Result<String, String>) {
     let plan = highwater_scenario::compile(FIVE_FAULTS).plan.expect("a valid script");
     let (time, named) = timed(|| {
         let mut run = Run::recording(plan.schedule.clone(), Recording::History);

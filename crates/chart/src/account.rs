@@ -210,7 +210,7 @@ impl Account {
 }
 
 impl PartitionAccount {
-    pub fn by_kind(&self) -> [(Kind, &[Records]); 9] {
+    pub(crate) fn by_kind(&self) -> [(Kind, &[Records]); 9] {
         [
             (Kind::Lost, &self.lost),
             (Kind::Exposed, &self.exposed),
@@ -253,7 +253,7 @@ impl PartitionAccount {
 
 impl Records {
     /// Records to which something happened at one instant.
-    pub fn at(time: Time, count: u64, offsets: Option<(Offset, Offset)>) -> Records {
+    pub(crate) fn at(time: Time, count: u64, offsets: Option<(Offset, Offset)>) -> Records {
         Records { count, offsets, leader: None, written: (time, time), until: time }
     }
 
@@ -271,7 +271,7 @@ impl Records {
         Records { count: run.count, offsets: None, leader: None, written, until: written.1 }
     }
 
-    pub fn add(&mut self, other: &Records) {
+    pub(crate) fn add(&mut self, other: &Records) {
         self.count += other.count;
         self.offsets = match (self.offsets, other.offsets) {
             (Some(own), Some(other)) => Some((own.0.min(other.0), own.1.max(other.1))),

@@ -61,11 +61,16 @@ pub(crate) struct Labeler<'a> {
 }
 
 impl<'a> Labeler<'a> {
-    pub fn new(names: Names<'a>, lang: Lang) -> Labeler<'a> {
+    pub(crate) fn new(names: Names<'a>, lang: Lang) -> Labeler<'a> {
         Labeler { names, lang, claims: RefCell::default() }
     }
 
-    pub fn label(&self, partition: PartitionId, span: Interval, statement: Statement) -> Wordings {
+    pub(crate) fn label(
+        &self,
+        partition: PartitionId,
+        span: Interval,
+        statement: Statement,
+    ) -> Wordings {
         let (names, lang) = (self.names, self.lang);
         let flow = highwater_words::flow(lang);
         let with = &Phrasing { names, lang, chart: names.words, flow, partition, span };
@@ -85,7 +90,7 @@ impl<'a> Labeler<'a> {
         wordings
     }
 
-    pub fn take_claims(&self) -> Vec<Claim> {
+    pub(crate) fn take_claims(&self) -> Vec<Claim> {
         self.claims.take()
     }
 }

@@ -49,7 +49,7 @@ pub(crate) struct Frame<'a> {
 }
 
 impl<'a> Frame<'a> {
-    pub fn new(
+    pub(crate) fn new(
         history: &'a History,
         schedule: &'a Schedule,
         options: &'a Options,
@@ -99,23 +99,23 @@ impl<'a> Frame<'a> {
     }
 
     /// The part of the time axis that the run has.
-    pub fn window(&self) -> (Time, Time) {
+    pub(crate) fn window(&self) -> (Time, Time) {
         (self.picture.axis.from, self.end)
     }
 
     /// The words for something that is true during a span, in the chosen partition.
-    pub fn claim(&self, span: (Time, Time), statement: impl Into<Statement>) -> Wordings {
+    pub(crate) fn claim(&self, span: (Time, Time), statement: impl Into<Statement>) -> Wordings {
         let id = self.partition.map_or(self.options.partition, |own| own.partition);
         self.labeler.label(id, span, statement.into())
     }
 
     /// A broker's name as the gutter has room for.
-    pub fn broker_name(&self, broker: NodeId) -> String {
+    pub(crate) fn broker_name(&self, broker: NodeId) -> String {
         if self.compact { broker.to_string() } else { self.words.broker(&broker.to_string()) }
     }
 
     /// An axis below the last panel, and faint lines up to `top`.
-    pub fn time_axis(&mut self, top: f64, y: f64) {
+    pub(crate) fn time_axis(&mut self, top: f64, y: f64) {
         let axis = self.picture.axis;
 
         let line = vec![(axis.x0, y + 3.5), (axis.x1, y + 3.5)];
@@ -127,7 +127,7 @@ impl<'a> Frame<'a> {
     }
 
     /// Writes the labels of the time axis on a baseline. Returns where the ticks are.
-    pub fn time_labels(&mut self, y: f64) -> Vec<f64> {
+    pub(crate) fn time_labels(&mut self, y: f64) -> Vec<f64> {
         let (axis, mut free) = (self.picture.axis, 0.0);
         let apart = if self.compact { 48.0 } else { ((axis.x1 - axis.x0) / 9.0).max(72.0) };
         let step = axis.readable_step(apart);
@@ -144,12 +144,19 @@ impl<'a> Frame<'a> {
         each.collect()
     }
 
-    pub fn text(&mut self, class: Class, x: f64, y: f64, anchor: Anchor, text: impl Into<String>) {
+    pub(crate) fn text(
+        &mut self,
+        class: Class,
+        x: f64,
+        y: f64,
+        anchor: Anchor,
+        text: impl Into<String>,
+    ) {
         self.picture.push(class, Shape::Text { x, y, anchor, text: text.into() });
     }
 
     /// Adds something that may belong to a broker.
-    pub fn of_broker(
+    pub(crate) fn of_broker(
         &mut self,
         class: Class,
         broker: impl Into<Option<NodeId>>,
@@ -160,24 +167,24 @@ impl<'a> Frame<'a> {
     }
 
     /// Sets the scale of the last panel.
-    pub fn set_scale(&mut self, scale: ValueScale) {
+    pub(crate) fn set_scale(&mut self, scale: ValueScale) {
         if let Some(panel) = self.picture.panels.last_mut() {
             panel.scale = Some(scale);
         }
     }
 
-    pub fn noted(&mut self, class: Class, shape: Shape, note: String) {
+    pub(crate) fn noted(&mut self, class: Class, shape: Shape, note: String) {
         self.picture.items.push(Item { class, broker: None, shape, note: Some(note) });
     }
 
     /// An instant as the picture writes it, to the millisecond.
-    pub fn time_text(&self, time: Time) -> String {
+    pub(crate) fn time_text(&self, time: Time) -> String {
         let last = self.picture.axis.to.0.max(time.0).max(1_000_000);
         self.wall_clock(time, 1_000).unwrap_or_else(|| time_label(time.0, 1_000, last))
     }
 
     /// The same in the picture of a real cluster or of its replay, exact to `step`.
-    pub fn wall_clock(&self, time: Time, step: u64) -> Option<String> {
+    pub(crate) fn wall_clock(&self, time: Time, step: u64) -> Option<String> {
         if let Some(wall) = self.extras.wall {
             // The ticks are round in the run's time, so whole minutes would be wrong.
             return Some(time_of_day(wall(time), step.min(1_000_000)));
@@ -186,7 +193,7 @@ impl<'a> Frame<'a> {
     }
 
     /// A state with the time that it lasted: `leader (5 s – 13.5 s)`.
-    pub fn during(&self, what: impl ToString, from: Time, to: Time) -> String {
+    pub(crate) fn during(&self, what: impl ToString, from: Time, to: Time) -> String {
         self.words.during(&what.to_string(), &self.time_text(from), &self.time_text(to))
     }
 }

@@ -23,7 +23,7 @@ pub(crate) struct Point {
 }
 
 impl Point {
-    pub fn of(run: &Run, ledger: &Ledger, harms: &Harms) -> Option<Point> {
+    pub(crate) fn of(run: &Run, ledger: &Ledger, harms: &Harms) -> Option<Point> {
         let (mut harm, figure) = harms.worst(run, ledger)?;
         let mut earliest = Time::ZERO;
         if let Figure::StoppedSince { since, producers } = &figure {
@@ -46,18 +46,18 @@ impl Point {
     }
 
     /// The parts in a partition or in all, each with its onset. A part without one is in each.
-    pub fn parts(&self, id: Option<PartitionId>) -> impl Iterator<Item = (&Part, Time)> {
+    pub(crate) fn parts(&self, id: Option<PartitionId>) -> impl Iterator<Item = (&Part, Time)> {
         let all = self.harm.parts.iter().zip(self.onsets.iter().copied());
         all.filter(move |(part, _)| id.is_none() || part.partition.or(id) == id)
     }
 
     /// From when on the harm is true of a partition, or of any. `None` if that has no share in it.
-    pub fn since(&self, partition: Option<PartitionId>) -> Option<Time> {
+    pub(crate) fn since(&self, partition: Option<PartitionId>) -> Option<Time> {
         self.parts(partition).map(|(_, onset)| onset).min()
     }
 
     /// Its figure in a partition, or in all. `band` is the length of the time that a label is on.
-    pub fn amount(&self, partition: Option<PartitionId>, band: Option<Micros>) -> Amount {
+    pub(crate) fn amount(&self, partition: Option<PartitionId>, band: Option<Micros>) -> Amount {
         let kind = self.harm.kind;
         match (&self.figure, self.figure.length(kind)) {
             (_, Some(length)) if !kind.is_time() => {
@@ -82,7 +82,7 @@ impl Point {
     }
 
     /// The producers whose writes stopped in a partition or in any, if others there were spared.
-    pub fn stopped_producers(&self, id: Option<PartitionId>, names: Names) -> Vec<usize> {
+    pub(crate) fn stopped_producers(&self, id: Option<PartitionId>, names: Names) -> Vec<usize> {
         let stopped = order::distinct(self.parts(id).map(|(part, _)| usize::from(part.of)));
         let own = id.and_then(|id| names.history.partition(id));
         let writes_there = |spec: &&ProducerSpec| {

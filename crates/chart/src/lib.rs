@@ -44,7 +44,7 @@ mod messages;
 mod names;
 mod observed;
 mod options;
-pub mod palette;
+mod palette;
 mod picture;
 mod program;
 mod pyramid;
@@ -63,10 +63,7 @@ pub use animation::animation;
 pub use card::{Card, CardTexts, FilmFrame, Viewpoint};
 pub use charts::overlay::OverviewRow;
 pub use charts::{Extras, Ghost};
-pub use charts::{
-    overlay::{FaultName, Overlay},
-    zoom::Zoom,
-};
+pub use charts::{overlay::Overlay, zoom::Zoom};
 pub use comparison::SchemeRow;
 pub use cover::{Cover, Severity, Sheet};
 pub use figure::{Figure, FigureOptions, sandbox::SandboxPicture};
@@ -83,8 +80,8 @@ pub use picture::rendered::{Caption, Node, Party, RenderedCluster, Target};
 pub use picture::steps::Step;
 pub use picture::{ClusterPicture, Motion, Pace, Player};
 pub use pyramid::Cache;
-pub use readout::{GroupReadout, ProducerReadout, Readout, ReplicaReadout, readout};
-pub use scale::{TimeAxis, ValueScale};
+pub use readout::{GroupReadout, Readout, ReplicaReadout, readout};
+pub use scale::TimeAxis;
 pub use shapes::{Anchor, Chart, Class, Glyph, Item, Panel, Rect, Shape};
 pub use signs::{ActionSign, action_signs, is_recovery};
 pub use slide::slide;

@@ -76,7 +76,7 @@ impl Mark {
 
 impl SpaceTime {
     /// Farthest that a pointer may be from what it means, in CSS pixels.
-    pub const REACH: f64 = 6.0;
+    const REACH: f64 = 6.0;
 
     /// The most messages that a picture in a file has room for.
     pub const MESSAGES_MAX: usize = 5_000;

@@ -20,7 +20,7 @@ pub(crate) struct Names<'a> {
 }
 
 impl<'a> Names<'a> {
-    pub fn of(run: &'a Run, lang: Lang) -> Names<'a> {
+    pub(crate) fn of(run: &'a Run, lang: Lang) -> Names<'a> {
         Names {
             history: run.history(),
             schedule: run.schedule(),
@@ -29,50 +29,50 @@ impl<'a> Names<'a> {
     }
 
     /// Whether the run has consumer groups. "Committed" alone could then mean records or offsets.
-    pub fn has_groups(&self) -> bool {
+    pub(crate) fn has_groups(&self) -> bool {
         !self.history.groups.is_empty() || !self.history.program.commits.is_empty()
     }
 
     /// A topic's name: those of the start come first, then those created, in order.
-    pub fn topic(&self, topic: TopicId) -> &'a str {
+    pub(crate) fn topic(&self, topic: TopicId) -> &'a str {
         self.schedule.topic_name(topic)
     }
 
     /// `orders/0`.
-    pub fn partition(&self, partition: PartitionId) -> String {
+    pub(crate) fn partition(&self, partition: PartitionId) -> String {
         let found = self.history.partition(partition);
         found.map_or_else(|| "?".to_string(), |p| format!("{}/{}", self.topic(p.topic), p.index))
     }
 
     /// A real program has the index after the producers'.
-    pub fn producer(&self, index: usize) -> &'a str {
+    pub(crate) fn producer(&self, index: usize) -> &'a str {
         self.schedule.producers.get(index).map_or(self.program(), |p| &p.name)
     }
 
-    pub fn role(&self, role: &Role) -> &'static str {
+    pub(crate) fn role(&self, role: &Role) -> &'static str {
         match role {
             Role::Leader { .. } => self.words.name_leader,
             Role::Coordinator(_) => self.words.name_coordinator,
         }
     }
 
-    pub fn consumer(&self, index: usize) -> &'a str {
+    pub(crate) fn consumer(&self, index: usize) -> &'a str {
         self.schedule.consumers.get(index).map_or("?", |c| &c.name)
     }
 
-    pub fn group(&self, index: usize) -> &'a str {
+    pub(crate) fn group(&self, index: usize) -> &'a str {
         self.schedule.group_name(GroupId(index as u16))
     }
 
     /// A consumer by its index, or a group by its index after the consumers'.
-    pub fn reader(&self, index: usize) -> &'a str {
+    pub(crate) fn reader(&self, index: usize) -> &'a str {
         let group = index.checked_sub(self.schedule.consumers.len());
         group.map_or_else(|| self.consumer(index), |group| self.group(group))
     }
 
     /// An action as a short sentence without full stop, and in as few words as possible. `more` are
     /// brokers that the same is done to.
-    pub fn action(&self, action: &Action, more: &[NodeId]) -> [String; 2] {
+    pub(crate) fn action(&self, action: &Action, more: &[NodeId]) -> [String; 2] {
         use Action::*;
         let words = self.words;
         type Text = fn(&ChartTexts, &str) -> String;
@@ -191,7 +191,7 @@ impl<'a> Names<'a> {
     }
 
     /// The broker of `other`, if that does the same as `first` to another broker.
-    pub fn same_on(&self, first: &Action, other: &Action) -> Option<NodeId> {
+    pub(crate) fn same_on(&self, first: &Action, other: &Action) -> Option<NodeId> {
         let (a, b) = match (first, other) {
             (Action::Crash(a), Action::Crash(b))
             | (Action::PowerLoss(a), Action::PowerLoss(b))
@@ -243,7 +243,7 @@ impl<'a> Names<'a> {
         self.schedule.program().map_or("?", |program| &program.name)
     }
 
-    pub fn endpoint(&self, end: Endpoint) -> String {
+    pub(crate) fn endpoint(&self, end: Endpoint) -> String {
         match end {
             Endpoint::Node(id) if id == self.schedule.controller || id == ACTIVE_CONTROLLER => {
                 self.words.controller.to_string()

@@ -16,12 +16,12 @@ pub(crate) struct Column {
 }
 
 impl Column {
-    pub fn of(value: i64) -> Column {
+    fn of(value: i64) -> Column {
         Column { low: value, high: value, last: value }
     }
 
     /// Both columns as one; `later` is the later one.
-    pub fn joined(self, later: Column) -> Column {
+    fn joined(self, later: Column) -> Column {
         Column { low: self.low.min(later.low), high: self.high.max(later.high), last: later.last }
     }
 }
@@ -61,7 +61,7 @@ impl Default for Pyramid {
 }
 
 impl Pyramid {
-    pub fn new(series: &Series) -> Pyramid {
+    pub(crate) fn new(series: &Series) -> Pyramid {
         let mut pyramid = Pyramid::default();
         pyramid.update(series);
         pyramid
@@ -69,7 +69,7 @@ impl Pyramid {
 
     /// Adds the points that came since the last time. The last point may have changed since, or
     /// gone.
-    pub fn update(&mut self, series: &Series) {
+    fn update(&mut self, series: &Series) {
         if series.len() < self.covered {
             *self = Pyramid::default();
         }
@@ -130,7 +130,7 @@ impl Pyramid {
 
     /// The widest columns not wider than `wanted` microseconds that whole buckets make up, four to
     /// seven in each; `wanted` if buckets are too wide for that.
-    pub fn column_width(&self, wanted: u64) -> u64 {
+    pub(crate) fn column_width(&self, wanted: u64) -> u64 {
         let level = ((wanted / 4) >> self.shift).checked_ilog2();
         let whole = level.map(|level| 1 << (self.shift + level));
         whole.map_or(wanted, |width| wanted / width * width).max(1)
@@ -139,7 +139,7 @@ impl Pyramid {
     /// The points of `series` by `count` columns of `width` microseconds, the first from `from` on;
     /// `None` for a column without a point. Quick if both are multiples of a bucket, as those are
     /// that [`Pyramid::column_width`] gives.
-    pub fn columns(
+    pub(crate) fn columns(
         &self,
         series: &Series,
         from: Time,
@@ -184,7 +184,7 @@ impl Pyramid {
     }
 
     /// Least and greatest value in force in a span of time.
-    pub fn extent(&self, series: &Series, (from, to): (Time, Time)) -> Option<(i64, i64)> {
+    pub(crate) fn extent(&self, series: &Series, (from, to): (Time, Time)) -> Option<(i64, i64)> {
         let (first, end) = (series.count_until(from).saturating_sub(1), series.count_until(to));
         let points = |from: usize, to: usize| {
             series.range(from.min(to)..to).map(|(_, value)| Column::of(value))

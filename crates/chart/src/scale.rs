@@ -35,13 +35,13 @@ impl TimeAxis {
     }
 
     /// Microseconds that `pixels` stand for, at least 1.
-    pub fn micros_per(&self, pixels: f64) -> u64 {
+    pub(crate) fn micros_per(&self, pixels: f64) -> u64 {
         let per_pixel = (self.to.0 - self.from.0) as f64 / (self.x1 - self.x0);
         ((per_pixel * pixels) as u64).max(1)
     }
 
     /// Distance between ticks at least `pixels` apart, in microseconds.
-    pub fn step(&self, pixels: f64) -> u64 {
+    pub(crate) fn step(&self, pixels: f64) -> u64 {
         nice_time_step(self.micros_per(pixels))
     }
 
@@ -55,7 +55,7 @@ impl TimeAxis {
         step
     }
 
-    pub fn ticks(&self, step: u64) -> Vec<(Time, String)> {
+    pub(crate) fn ticks(&self, step: u64) -> Vec<(Time, String)> {
         let first = self.from.0.div_ceil(step);
         let last = self.to.0 / step;
         (first..=last).map(|i| (Time(i * step), time_label(i * step, step, self.to.0))).collect()
@@ -78,12 +78,12 @@ impl ValueScale {
         self.y_at(value as f64)
     }
 
-    pub fn y_at(&self, value: f64) -> f64 {
+    fn y_at(&self, value: f64) -> f64 {
         self.bottom - (value - self.low) / (self.high - self.low) * (self.bottom - self.top)
     }
 
     /// A scale for values from `low` to `high`, with room above; from 0 where that costs little.
-    pub fn around(low: i64, high: i64, top: f64, bottom: f64) -> ValueScale {
+    pub(crate) fn around(low: i64, high: i64, top: f64, bottom: f64) -> ValueScale {
         let from_zero = low >= 0 && (high - low) * 10 >= high * 6;
         let low = if from_zero { 0 } else { low };
         let spread = (high - low).max(1) as f64;
@@ -92,7 +92,7 @@ impl ValueScale {
     }
 
     /// Ticks at whole values at least `pixels` apart, with their labels.
-    pub fn ticks(&self, pixels: f64) -> Vec<(i64, String)> {
+    pub(crate) fn ticks(&self, pixels: f64) -> Vec<(i64, String)> {
         let per_pixel = (self.high - self.low) / (self.bottom - self.top);
         let step = nice_step((per_pixel * pixels).ceil().max(1.0) as u64) as i64;
         let first = (self.low.ceil() as i64).div_euclid(step)

@@ -195,12 +195,12 @@ highwater_words::words! {
 }
 
 impl Glyph {
-    pub fn outline(self) -> &'static str {
+    pub(crate) fn outline(self) -> &'static str {
         self.word()
     }
 
     /// Whether it consists of lines, which are not filled.
-    pub fn is_open(self) -> bool {
+    pub(crate) fn is_open(self) -> bool {
         matches!(
             self,
             Glyph::Cross | Glyph::Pause | Glyph::Cut | Glyph::Link | Glyph::Wave | Glyph::Ring

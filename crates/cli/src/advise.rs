@@ -19,7 +19,7 @@ use highwater_words::texts;
 use std::io::{self, Write};
 
 /// Runs a script, then with other settings against each harm of it. Yes, whatever is found.
-pub fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Advise, lang: Lang, out: &mut impl Write) -> Answer {
     let read = if options.faults.is_some() { source::read_for_search } else { source::read };
     let source = read(&options.file, lang)?;
     if let Some(faults) = &options.faults {

@@ -2,7 +2,7 @@
 
 mod drill;
 
-pub use drill::{Drill, DrillFormat};
+pub(crate) use drill::{Drill, DrillFormat};
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
@@ -33,7 +33,7 @@ the script has errors.";
     about = "See what happens to your data when Kafka brokers fail",
     after_help = FILES
 )]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// Language: en, zh-Hans or zh-Hant
     #[arg(long, global = true, value_name = "TAG", default_value = "en", value_parser = language)]
     pub lang: Lang,
@@ -43,7 +43,7 @@ pub struct Arguments {
 }
 
 #[derive(Subcommand, Debug)]
-pub enum Command {
+pub(crate) enum Command {
     /// Run scripts and report what happened to the data
     Run(Run),
     /// Find settings that prevent what went wrong, by trying them
@@ -124,7 +124,7 @@ pub enum Command {
 }
 
 #[derive(Args, Debug)]
-pub struct Run {
+pub(crate) struct Run {
     /// Scripts to read
     #[arg(required = true, value_name = "FILE")]
     pub files: Vec<String>,
@@ -155,7 +155,7 @@ pub struct Run {
 }
 
 #[derive(Args, Debug)]
-pub struct Import {
+pub(crate) struct Import {
     /// Files or folders of one setup, or `-` for standard input (docs/import.md lists the formats)
     #[arg(required = true, value_name = "FILE|DIR")]
     pub files: Vec<String>,
@@ -165,7 +165,7 @@ pub struct Import {
 }
 
 #[derive(Args, Debug)]
-pub struct Why {
+pub(crate) struct Why {
     /// Script to read
     pub file: String,
     /// Show from which moment on the loss could no longer be avoided: plays the rest of the run
@@ -190,7 +190,7 @@ pub struct Why {
 }
 
 #[derive(Args, Debug)]
-pub struct Compare {
+pub(crate) struct Compare {
     /// Script to read
     pub file: String,
     /// Print JSON (docs/comparison.md describes it)
@@ -215,14 +215,14 @@ pub struct Compare {
 
 impl Run {
     /// The format that `--format` or `--json` asks for.
-    pub fn format(&self) -> Format {
+    pub(crate) fn format(&self) -> Format {
         if self.json { Format::Json } else { self.format }
     }
 }
 
 /// The format of a run's result.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Format {
+pub(crate) enum Format {
     /// Text for people
     Text,
     /// Everything, for programs
@@ -232,7 +232,7 @@ pub enum Format {
 }
 
 #[derive(Args, Debug)]
-pub struct Advise {
+pub(crate) struct Advise {
     /// Script to read, or a file or folder with a cluster's logs
     pub file: String,
     /// Look for a loss with these failures added, as `search` does. Then list the single settings
@@ -259,7 +259,7 @@ pub struct Advise {
 
 #[derive(Args, Debug)]
 #[command(args_conflicts_with_subcommands = true)]
-pub struct Search {
+pub(crate) struct Search {
     /// What to do instead of searching.
     #[command(subcommand)]
     pub other: Option<SearchCommand>,
@@ -303,7 +303,7 @@ pub struct Search {
 
 /// What else `search` can do.
 #[derive(Subcommand, Debug)]
-pub enum SearchCommand {
+pub(crate) enum SearchCommand {
     /// Combine the parts of a search, or list those that are missing
     Merge {
         /// Folder that the parts were written to with --out
@@ -314,7 +314,7 @@ pub enum SearchCommand {
 
 /// Which failures random scripts can have.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Weather {
+pub(crate) enum Weather {
     /// Processes stop and start, links fail, and operators make changes
     Windy,
     /// Disks also lose data, and there are unclean elections
@@ -322,7 +322,7 @@ pub enum Weather {
 }
 
 #[derive(Args, Debug)]
-pub struct Conform {
+pub(crate) struct Conform {
     /// Folders with recordings (crates/conformance/cases/README.md describes the format)
     #[arg(required = true, value_name = "DIR")]
     pub folders: Vec<PathBuf>,
@@ -342,7 +342,7 @@ pub struct Conform {
 }
 
 #[derive(Args, Debug)]
-pub struct Fmt {
+pub(crate) struct Fmt {
     /// Scripts to read
     #[arg(required = true, value_name = "FILE")]
     pub files: Vec<String>,
@@ -355,7 +355,7 @@ pub struct Fmt {
 }
 
 #[derive(Args, Debug)]
-pub struct Link {
+pub(crate) struct Link {
     /// Script to read
     pub file: String,
     /// How the link holds the script
@@ -373,7 +373,7 @@ pub struct Link {
 }
 
 #[derive(Args, Debug)]
-pub struct Open {
+pub(crate) struct Open {
     /// Script or lesson to open; a file that doesn't exist yet is created when you write something
     pub file: Option<String>,
     /// Print the address instead of opening a browser
@@ -386,7 +386,7 @@ pub struct Open {
 
 /// How a script is written into a link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum Codec {
+pub(crate) enum Codec {
     /// Compressed
     D1,
     /// As readable text
@@ -394,7 +394,7 @@ pub enum Codec {
 }
 
 #[derive(Args, Debug)]
-pub struct Render {
+pub(crate) struct Render {
     /// Script to read, or a file or folder with a cluster's logs
     pub file: String,
     /// File to write, ending in .svg, .png or .gif; `-` prints an SVG
@@ -442,7 +442,7 @@ pub struct Render {
 }
 
 #[derive(Args, Debug)]
-pub struct Docs {
+pub(crate) struct Docs {
     /// Documents in Markdown, reStructuredText or AsciiDoc, or folders of them
     #[arg(required = true, value_name = "DIR")]
     pub paths: Vec<PathBuf>,
@@ -461,14 +461,14 @@ pub struct Docs {
 }
 
 impl Docs {
-    pub fn adds_pictures(&self) -> bool {
+    pub(crate) fn adds_pictures(&self) -> bool {
         self.add_pictures || self.click
     }
 }
 
 /// What a drawing shows.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum View {
+pub(crate) enum View {
     /// Leaders, replicas, offsets and producers over time
     Charts,
     /// Requests and responses between nodes; use --from and --to to keep it short
@@ -504,7 +504,7 @@ impl From<Colours> for Theme {
     }
 }
 
-pub fn time(text: &str) -> Result<Time, String> {
+pub(crate) fn time(text: &str) -> Result<Time, String> {
     let wanted = "write a number and a unit, such as 12.5s, 300ms or 2m";
     Duration::parse(text).map(|length| Time(length.micros)).ok_or_else(|| wanted.to_owned())
 }

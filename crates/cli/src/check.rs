@@ -7,7 +7,7 @@ use highwater_scenario::{Compiled, Lang, Severity, compile};
 use std::io::Write;
 
 /// Tells what is wrong with each file. No if one has an error.
-pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     let paint = Paint::of_stdout();
     let (mut scripts, mut errors, mut warnings) = (0, 0, 0);
     let answer = for_each(files, lang, |file| {
@@ -39,6 +39,6 @@ pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     answer
 }
 
-pub fn count(number: usize, noun: &str) -> String {
+pub(crate) fn count(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }

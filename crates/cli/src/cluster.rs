@@ -1,15 +1,15 @@
 //! `highwater cluster`: the simulated brokers on ports of this machine, for a real program.
 
-pub mod hooks;
-pub mod input;
+pub(crate) mod hooks;
+pub(crate) mod input;
 mod printing;
 mod replay;
-pub mod results;
-pub mod samples;
+pub(crate) mod results;
+pub(crate) mod samples;
 mod setup;
 mod shell;
 
-pub use results::clear_after_wrong_usage;
+pub(crate) use results::clear_after_wrong_usage;
 
 use crate::failure::Failure;
 use crate::{Answer, progress, terminal};
@@ -44,7 +44,7 @@ or a limit was reached. A run that a signal stopped never passes.";
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// A script, your setup (such as a Compose file or its folder), or both [default: three healthy
     /// brokers]
     #[arg(value_name = "FILE")]
@@ -89,7 +89,7 @@ pub struct Arguments {
 
 impl Arguments {
     /// Whether FILE may be meant as the command.
-    pub fn may_lack_dashes(&self) -> bool {
+    pub(crate) fn may_lack_dashes(&self) -> bool {
         let is_input = |file: &String| {
             [".hw", ".yml", ".yaml", ".properties"].iter().any(|end| file.ends_with(end))
                 || Path::new(file).is_dir()
@@ -99,7 +99,7 @@ impl Arguments {
 }
 
 /// Without a `chosen` language, the page has that of the browser.
-pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
     let lang = chosen.unwrap_or_default();
     let results = Results::prepare(options)?;
     if let Some(file) = &options.replay {

@@ -14,7 +14,7 @@ use highwater_sim::{Recording, Run, Schedule};
 use std::io::Write;
 
 /// Runs the script under every scheme and writes the table, the JSON or the drawing.
-pub fn run(options: &Compare, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Compare, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
     let width = render::width(options.width)?;
     let run::Ran { run, .. } =

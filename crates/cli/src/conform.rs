@@ -10,7 +10,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 /// Compares every case and tells one line each; the answer is whether all passed.
-pub fn run(options: &Conform, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Conform, out: &mut impl Write) -> Answer {
     if let Some(name) = &options.diff {
         let cases = chosen(&options.folders, name.as_deref())?;
         return side_by_side(&cases, options.seed.unwrap_or(1), out);

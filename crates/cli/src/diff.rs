@@ -20,7 +20,7 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 #[derive(Args, Debug)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The earlier script, or a link that holds both
     pub before: String,
     /// The later script
@@ -43,7 +43,7 @@ pub struct Arguments {
 }
 
 /// An earlier run, compared with a later one.
-pub struct Earlier {
+pub(crate) struct Earlier {
     run: Run,
     account: Account,
     headings: [String; 2],
@@ -51,7 +51,7 @@ pub struct Earlier {
 }
 
 impl Earlier {
-    pub fn new(
+    pub(crate) fn new(
         before: &Source,
         after: (&Source, &Run),
         seed: Option<u64>,
@@ -67,13 +67,13 @@ impl Earlier {
         Ok(Earlier { run, account, headings, contrast })
     }
 
-    pub fn ghost(&self) -> Ghost<'_> {
+    pub(crate) fn ghost(&self) -> Ghost<'_> {
         let [before, after] = &self.headings;
         Ghost { run: &self.run, account: &self.account, headings: [before, after] }
     }
 }
 
-pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
     let later = options.after.as_ref().unwrap_or(&options.before);
     let after = source::read(later, lang)?;
     let named = options.after.as_ref().map(|_| &*options.before);

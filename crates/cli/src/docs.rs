@@ -31,7 +31,7 @@ use std::path::{Path, PathBuf};
 
 /// Checks every script. No if one has errors or doesn't hold; with `--check` also if a picture is
 /// out of date.
-pub fn run(options: &Docs, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Docs, lang: Lang, out: &mut impl Write) -> Answer {
     render::width(options.width)?;
     progress::start(lang);
     let mut documents = Vec::new();

@@ -19,7 +19,7 @@ use std::io::Write;
 
 /// No if there is a new finding. Fails if a file can't be read, after it has judged the others, and
 /// if the files leave the answer open.
-pub fn run(options: &Drill, lang: Lang, out: &mut Output) -> Answer {
+pub(crate) fn run(options: &Drill, lang: Lang, out: &mut Output) -> Answer {
     let kafka = import::release(options.kafka.as_deref())?;
     let known = options.baseline.as_deref().map(|path| baseline(path, lang)).transpose()?;
     let excluded = import::patterns(&options.exclude)?;

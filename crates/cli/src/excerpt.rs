@@ -10,7 +10,7 @@ use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 /// Something to say about a place in a source.
 #[derive(Debug)]
-pub struct Entry {
+pub(crate) struct Entry {
     pub start: Position,
     /// Line and column after the end.
     pub end: Position,
@@ -22,7 +22,7 @@ pub struct Entry {
 
 impl Entry {
     /// Place, message, the line with what is meant underlined, help.
-    pub fn render(&self, source: &Source, paint: Paint) -> String {
+    pub(crate) fn render(&self, source: &Source, paint: Paint) -> String {
         let place = format!("{}:{}:{}", source.name, self.start.line, self.start.column);
         let mut rendered = format!("{}: {}: {}\n", paint.bold(&place), self.label, self.message);
         rendered.push_str(&excerpt(self.start, self.end, source, paint));
@@ -34,7 +34,7 @@ impl Entry {
 }
 
 /// A diagnostic as it is printed.
-pub fn render(diagnostic: &Diagnostic, source: &Source, paint: Paint) -> String {
+pub(crate) fn render(diagnostic: &Diagnostic, source: &Source, paint: Paint) -> String {
     if diagnostic.is_quiet() {
         let line = format!("{}: {}", source.name, diagnostic.message(source.lang));
         return paint.dim(&line) + "\n";
@@ -56,12 +56,12 @@ pub fn render(diagnostic: &Diagnostic, source: &Source, paint: Paint) -> String 
 const TOLD_MAX: usize = 50;
 
 /// Several, a blank line between them; the first ones, if there are very many.
-pub fn render_all(diagnostics: &[Diagnostic], source: &Source, paint: Paint) -> String {
+pub(crate) fn render_all(diagnostics: &[Diagnostic], source: &Source, paint: Paint) -> String {
     render_first(diagnostics, source, |diagnostic| render(diagnostic, source, paint))
 }
 
 /// The same for anything else that can be wrong with a source.
-pub fn render_first<T>(all: &[T], source: &Source, render: impl Fn(&T) -> String) -> String {
+pub(crate) fn render_first<T>(all: &[T], source: &Source, render: impl Fn(&T) -> String) -> String {
     let mut each: Vec<_> = all.iter().take(TOLD_MAX).map(render).collect();
     if let Some(more) = all.len().checked_sub(TOLD_MAX).filter(|more| *more > 0) {
         each.push(format!("... and {more} more in {}\n", source.name));

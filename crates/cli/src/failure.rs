@@ -5,7 +5,7 @@ use crate::terminal;
 use std::io;
 
 #[derive(Debug)]
-pub enum Failure {
+pub(crate) enum Failure {
     /// Something is wrong with what was asked.
     Told {
         /// What, as a sentence without full stop.
@@ -23,11 +23,11 @@ pub enum Failure {
 }
 
 impl Failure {
-    pub fn new(message: impl Into<String>, help: impl Into<String>) -> Failure {
+    pub(crate) fn new(message: impl Into<String>, help: impl Into<String>) -> Failure {
         Failure::Told { message: message.into(), help: Some(help.into()) }
     }
 
-    pub fn message(&self) -> &str {
+    pub(crate) fn message(&self) -> &str {
         match self {
             Failure::Told { message, .. } | Failure::Script { message, .. } => message,
             Failure::Reported => "",
@@ -35,12 +35,12 @@ impl Failure {
     }
 
     /// Prints it to standard error.
-    pub fn report(&self) {
+    pub(crate) fn report(&self) {
         terminal::complain(&self.painted(Paint::of_stderr()));
     }
 
     /// As it is printed, with the end of the line.
-    pub fn painted(&self, paint: Paint) -> String {
+    pub(crate) fn painted(&self, paint: Paint) -> String {
         let error = paint.red("error");
         match self {
             Failure::Told { message, help: None } => format!("{error}: {message}\n"),

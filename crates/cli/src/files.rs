@@ -15,20 +15,20 @@ use std::path::{Component, Path, PathBuf};
 
 /// A text file as it was when it was read.
 #[derive(Debug)]
-pub struct TextFile {
+pub(crate) struct TextFile {
     pub path: PathBuf,
     pub text: Text,
 }
 
 #[derive(Debug)]
-pub enum ReadError {
+pub(crate) enum ReadError {
     Io(io::Error),
     Text(TextError),
 }
 
 /// Why a file was left as it is.
 #[derive(Debug)]
-pub enum WriteError {
+pub(crate) enum WriteError {
     ReadOnly,
     /// Another program has changed, created or removed it.
     Changed,
@@ -38,54 +38,54 @@ pub enum WriteError {
 }
 
 impl TextFile {
-    pub fn read(path: &Path) -> Result<TextFile, ReadError> {
+    pub(crate) fn read(path: &Path) -> Result<TextFile, ReadError> {
         let text = read_text(File::open(path).map_err(ReadError::Io)?)?;
         Ok(TextFile { path: path.to_owned(), text })
     }
 
     /// Replaces the text, in the file's encoding and with its line ends.
-    pub fn replace(&self, text: &str) -> Result<(), WriteError> {
+    pub(crate) fn replace(&self, text: &str) -> Result<(), WriteError> {
         self.replace_raw(&self.text.with_line_ends(text))
     }
 
     /// The same for a text that already has its line ends.
-    pub fn replace_raw(&self, raw: &str) -> Result<(), WriteError> {
+    pub(crate) fn replace_raw(&self, raw: &str) -> Result<(), WriteError> {
         write(&self.path, &self.text.encode(raw), Some(&self.text.encode(self.text.raw())))
     }
 }
 
-pub fn read_text(from: impl Read) -> Result<Text, ReadError> {
+pub(crate) fn read_text(from: impl Read) -> Result<Text, ReadError> {
     let mut bytes = Vec::new();
     from.take(FILE_MAX as u64 + 1).read_to_end(&mut bytes).map_err(ReadError::Io)?;
     Text::decode_whole(&bytes).map_err(ReadError::Text)
 }
 
 /// `None` if there are more than `most` bytes.
-pub fn read_at_most(from: impl Read, most: usize) -> io::Result<Option<Vec<u8>>> {
+pub(crate) fn read_at_most(from: impl Read, most: usize) -> io::Result<Option<Vec<u8>>> {
     let mut bytes = Vec::new();
     from.take(most as u64 + 1).read_to_end(&mut bytes)?;
     Ok((bytes.len() <= most).then_some(bytes))
 }
 
 /// Writes a file that doesn't exist yet.
-pub fn create(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
+pub(crate) fn create(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
     write(path, bytes, None)
 }
 
 /// Opens a file that doesn't exist yet, and makes its folders. Several processes can write to it.
-pub fn create_to_append(path: &Path) -> io::Result<File> {
+pub(crate) fn create_to_append(path: &Path) -> io::Result<File> {
     path.parent().map_or(Ok(()), fs::create_dir_all)?;
     File::options().append(true).create_new(true).open(path)
 }
 
 /// Replaces a file that still holds `old`.
-pub fn replace(path: &Path, new: &[u8], old: &[u8]) -> Result<(), WriteError> {
+pub(crate) fn replace(path: &Path, new: &[u8], old: &[u8]) -> Result<(), WriteError> {
     write(path, new, Some(old))
 }
 
 /// Writes a result of the tool. It replaces only an empty file or an earlier result, which
 /// `is_ours` recognises by its text.
-pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), WriteError> {
+pub(crate) fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), WriteError> {
     match fs::metadata(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => create(path, text.as_bytes()),
         Err(error) => Err(error.into()),
@@ -106,7 +106,11 @@ pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), 
 }
 
 /// The same for a result that is no text.
-pub fn output_bytes(path: &Path, new: &[u8], is_ours: fn(&[u8]) -> bool) -> Result<(), WriteError> {
+pub(crate) fn output_bytes(
+    path: &Path,
+    new: &[u8],
+    is_ours: fn(&[u8]) -> bool,
+) -> Result<(), WriteError> {
     match fs::metadata(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => create(path, new),
         Err(error) => Err(error.into()),
@@ -120,7 +124,7 @@ pub fn output_bytes(path: &Path, new: &[u8], is_ours: fn(&[u8]) -> bool) -> Resu
 
 /// The same for a result that may not fit into memory. If the tool is killed meanwhile, a part of
 /// it stays, so it needs a checksum.
-pub fn output_in_parts(
+pub(crate) fn output_in_parts(
     path: &Path,
     parts: impl FnOnce(&mut dyn Write) -> io::Result<()>,
     is_ours: fn(&str) -> bool,
@@ -197,7 +201,7 @@ fn overwrite(path: &Path, new: &[u8], old: &[u8]) -> io::Result<()> {
 }
 
 /// Whether a file exists and must not be written. Its mode counts for root too.
-pub fn is_read_only(path: &Path) -> bool {
+pub(crate) fn is_read_only(path: &Path) -> bool {
     let is_denied = |error: io::Error| {
         matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem)
     };
@@ -211,7 +215,7 @@ fn changed_if_gone(error: io::Error) -> WriteError {
 
 /// The absolute path that writing to `path` reaches, without symbolic links and `..`. The file
 /// and its folders need not exist.
-pub fn resolve(path: &Path) -> io::Result<PathBuf> {
+pub(crate) fn resolve(path: &Path) -> io::Result<PathBuf> {
     let path = std::path::absolute(path)?;
     match fs::canonicalize(&path) {
         Err(error) if error.kind() == ErrorKind::NotFound && path.parent().is_some() => {}
@@ -235,7 +239,7 @@ impl From<io::Error> for WriteError {
 }
 
 impl ReadError {
-    pub fn about(self, name: &str, lang: Lang) -> Failure {
+    pub(crate) fn about(self, name: &str, lang: Lang) -> Failure {
         let name = terminal::name(name);
         match self {
             ReadError::Io(error) => format!("can't read {name}: {error}").into(),
@@ -248,7 +252,7 @@ impl ReadError {
 }
 
 impl WriteError {
-    pub fn about(self, path: &Path) -> Failure {
+    pub(crate) fn about(self, path: &Path) -> Failure {
         let (reason, help) = match self {
             WriteError::ReadOnly => ("it is read-only".into(), "make it writable, or use a copy"),
             WriteError::Changed => {

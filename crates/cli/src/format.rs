@@ -10,7 +10,7 @@ use highwater_scenario::{Lang, has_errors, parse, print};
 use std::io::Write;
 
 /// Prints, checks or rewrites each file. With `--check`, no if one would change.
-pub fn run(options: &Fmt, lang: Lang, out: &mut Output) -> Answer {
+pub(crate) fn run(options: &Fmt, lang: Lang, out: &mut Output) -> Answer {
     for_each(&options.files, lang, |name| {
         let source = source::read_as_written(name, lang)?;
         let formatted = format(&source)?;

@@ -19,7 +19,7 @@ const GROUPS: [(&str, &[&str]); 7] = [
 ];
 
 /// The command line's definition. clap has no headings for commands, so the list is written here.
-pub fn command() -> clap::Command {
+pub(crate) fn command() -> clap::Command {
     let (mut command, mut list) = (Arguments::command(), String::new());
     command.build();
     for (heading, names) in GROUPS {

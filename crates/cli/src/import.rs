@@ -3,8 +3,8 @@
 mod folders;
 mod listing;
 
-pub use folders::Gathered;
-pub use listing::patterns;
+pub(crate) use folders::Gathered;
+pub(crate) use listing::patterns;
 
 use crate::Answer;
 use crate::arguments::Import;
@@ -25,14 +25,14 @@ use std::io;
 use std::path::Path;
 
 /// What an argument names, with its name for messages.
-pub struct Text {
+pub(crate) struct Text {
     pub name: String,
     text: String,
 }
 
 impl Text {
     /// An example or a link is a script too.
-    pub fn read(argument: &str, lang: Lang) -> Result<Text, Failure> {
+    pub(crate) fn read(argument: &str, lang: Lang) -> Result<Text, Failure> {
         if argument.starts_with("preset:") || is_link(argument) && !Path::new(argument).is_file() {
             let source = source::read_as_written(argument, lang)?;
             return Ok(Text { name: source.name, text: source.text });
@@ -41,13 +41,13 @@ impl Text {
         Ok(Text { name: name.to_owned(), text: read(argument, name, lang)? })
     }
 
-    pub fn input(&self) -> Input<'_> {
+    pub(crate) fn input(&self) -> Input<'_> {
         Input { name: &self.name, text: &self.text }
     }
 }
 
 /// Prints the script of the files that can be read. Fails if one of them can't.
-pub fn run(options: &Import, lang: Lang, out: &mut Output) -> Answer {
+pub(crate) fn run(options: &Import, lang: Lang, out: &mut Output) -> Answer {
     let kafka = release(options.kafka.as_deref())?;
     let files = Gathered::of(&options.files, None, &patterns(&[])?, lang);
     let inputs = files.inputs();
@@ -66,7 +66,7 @@ pub fn run(options: &Import, lang: Lang, out: &mut Output) -> Answer {
 }
 
 /// What `--kafka` names.
-pub fn release(name: Option<&str>) -> Result<Option<Generation>, Failure> {
+pub(crate) fn release(name: Option<&str>) -> Result<Option<Generation>, Failure> {
     let find = |name| {
         let help = format!("the releases are {}", generation::known().join(", "));
         generation::find(name).map_err(|_| Failure::new(format!("there is no Kafka {name}"), help))
@@ -76,7 +76,7 @@ pub fn release(name: Option<&str>) -> Result<Option<Generation>, Failure> {
 
 /// Says what is read and what can't be, and whether that is all that was asked for. Fails if none
 /// of the files has any part of a setup.
-pub fn announce(
+pub(crate) fn announce(
     survey: &Survey,
     inputs: &[Input],
     arguments: &[String],
@@ -96,23 +96,23 @@ pub fn announce(
     Ok(has_all && errors.is_empty())
 }
 
-pub fn warn(message: &str) {
+pub(crate) fn warn(message: &str) {
     complain(&format!("{}: {message}", Paint::of_stderr().yellow("warning")));
 }
 
-pub fn complain(message: &str) {
+pub(crate) fn complain(message: &str) {
     terminal::complain(&(one_line(message) + "\n"));
 }
 
 /// A message with the names of files in it. None of them starts a line of its own, or a command for
 /// GitHub's runner.
-pub fn one_line(message: &str) -> String {
+pub(crate) fn one_line(message: &str) -> String {
     let line = message.replace('\n', "\\n");
     if line.trim_start().starts_with("::") { line.replacen("::", "./::", 1) } else { line }
 }
 
 /// The text of a file that is no script, so it may be larger, and only its ASCII counts.
-pub fn read(argument: &str, name: &str, lang: Lang) -> Result<String, Failure> {
+pub(crate) fn read(argument: &str, name: &str, lang: Lang) -> Result<String, Failure> {
     let bytes = match argument {
         "-" => files::read_at_most(io::stdin().lock(), FILE_MAX),
         path => File::open(path).and_then(|file| match file.metadata()?.len() > FILE_MAX as u64 {
@@ -128,7 +128,7 @@ pub fn read(argument: &str, name: &str, lang: Lang) -> Result<String, Failure> {
 
 /// The setups in files that a command was given in place of a script, with their names. `None` if
 /// the files are nothing that Highwater knows, and otherwise at least one.
-pub fn setups(
+pub(crate) fn setups(
     files: &Gathered,
     kafka: Option<Generation>,
     lang: Lang,
@@ -152,7 +152,7 @@ pub fn setups(
 }
 
 /// The script for the first of the [`setups`] in the file `name`.
-pub fn in_place_of_script(
+pub(crate) fn in_place_of_script(
     name: &str,
     setups: &[(String, Setup)],
     failure: import::Failure,
@@ -182,7 +182,7 @@ fn argument_for(name: &str) -> String {
     if name == "<stdin>" { "-".to_owned() } else { terminal::quoted(name) }
 }
 
-pub fn report<'a>(notes: impl Iterator<Item = &'a Note>, setup: &Setup, lang: Lang) {
+pub(crate) fn report<'a>(notes: impl Iterator<Item = &'a Note>, setup: &Setup, lang: Lang) {
     let paint = Paint::of_stderr();
     for note in notes {
         let word = if note.is_error() { paint.red("error") } else { paint.yellow("warning") };

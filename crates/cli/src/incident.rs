@@ -3,7 +3,7 @@
 mod files;
 mod summary;
 
-pub use files::has_logs;
+pub(crate) use files::has_logs;
 
 use crate::arguments::Render;
 use crate::failure::Failure;
@@ -19,7 +19,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 #[derive(Args, Debug)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// Logs of any number of nodes, folders of them, or `-` for standard input. Settings are taken
     /// from any server.properties among them (docs/incident.md)
     #[arg(required = true, value_name = "FILE|DIR")]
@@ -52,7 +52,7 @@ fn bound(text: &str) -> Result<Bound, String> {
     Bound::parse(text).ok_or_else(|| wanted.to_owned())
 }
 
-pub fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
+pub(crate) fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
     let t = texts(lang).incident;
     let (mut logs, has_all) = files::read(&options.files, lang)?;
     logs.limit(options.from, options.to);
@@ -110,7 +110,7 @@ fn draw(
 
 /// The incident in a folder or a log that another command was given in place of a script. `None`
 /// for anything else, and for a log that has only settings, which `import` reads.
-pub fn read_if_logs(argument: &str, lang: Lang) -> Result<Option<Incident>, Failure> {
+pub(crate) fn read_if_logs(argument: &str, lang: Lang) -> Result<Option<Incident>, Failure> {
     let path = Path::new(argument);
     if !has_logs(path) {
         return Ok(None);
@@ -124,7 +124,7 @@ pub fn read_if_logs(argument: &str, lang: Lang) -> Result<Option<Incident>, Fail
 }
 
 /// The replay of such an incident.
-pub fn in_place_of_script(argument: &str, lang: Lang) -> Result<Option<String>, Failure> {
+pub(crate) fn in_place_of_script(argument: &str, lang: Lang) -> Result<Option<String>, Failure> {
     let Some(incident) = read_if_logs(argument, lang)? else { return Ok(None) };
     let replay = replay(&incident, lang)?;
     let command = format!("highwater incident --script {}", terminal::quoted(argument));
@@ -134,7 +134,12 @@ pub fn in_place_of_script(argument: &str, lang: Lang) -> Result<Option<String>, 
 }
 
 /// `highwater render` for logs. Its times count from the first known line.
-pub fn render(incident: &Incident, options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn render(
+    incident: &Incident,
+    options: &Render,
+    lang: Lang,
+    out: &mut impl Write,
+) -> Answer {
     let charts = incident.charts();
     let (from, to) = charts.window();
     let from = options.from.map_or(from, |time| charts.after_start(time));

@@ -8,7 +8,7 @@ use std::io::{self, Write};
 /// Longest line that an object is put on.
 const WIDTH: usize = 98;
 
-pub fn write(value: &impl Serialize, out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn write(value: &impl Serialize, out: &mut impl Write) -> io::Result<()> {
     let text = serde_json::to_string_pretty(value)?;
     let mut lines: Vec<String> = Vec::new();
     // Where objects and lists begin whose end is still to come.

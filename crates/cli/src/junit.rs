@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::io::{self, Write};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Suite {
+pub(crate) struct Suite {
     /// What the script is called: its path, or `preset:ID`.
     pub name: String,
     /// The run first, then the expectations in the order of the script.
@@ -17,7 +17,7 @@ pub struct Suite {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Case {
+pub(crate) struct Case {
     pub name: String,
     pub output: String,
     /// What is wrong, if anything is.
@@ -26,7 +26,7 @@ pub struct Case {
 
 impl Case {
     /// The case of an expectation. `why` gives the lines that explain its failure.
-    pub fn of(expect: &ExpectReport, why: impl FnOnce() -> Vec<String>) -> Case {
+    pub(crate) fn of(expect: &ExpectReport, why: impl FnOnce() -> Vec<String>) -> Case {
         let ExpectReport { line, text, found, held, .. } = expect;
         let message = format!("it was {found}");
         let trouble = (!held).then(|| Trouble { kind: "failure", message, text: why().join("\n") });
@@ -35,14 +35,14 @@ impl Case {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Trouble {
+pub(crate) struct Trouble {
     /// `failure` where something did not hold, `error` where it could not be tried.
     pub kind: &'static str,
     pub message: String,
     pub text: String,
 }
 
-pub fn write(suites: &[Suite], out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn write(suites: &[Suite], out: &mut impl Write) -> io::Result<()> {
     writeln!(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>")?;
     let counts = counts(suites.iter().flat_map(|suite| &suite.cases));
     writeln!(out, "<testsuites name=\"highwater\" {counts}>")?;

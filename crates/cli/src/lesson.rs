@@ -11,7 +11,7 @@ use highwater_scenario::span::Position;
 use std::io::{self, Write};
 
 /// Plays each lesson and shows its steps, or what is wrong with it. No if something is.
-pub fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(files: &[String], lang: Lang, out: &mut impl Write) -> Answer {
     let paint = Paint::of_stdout();
     let (mut lessons, mut errors) = (0, 0);
     let answer = for_each(files, lang, |file| {

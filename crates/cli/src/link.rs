@@ -10,7 +10,7 @@ use highwater_scenario::link::{self, View};
 use highwater_scenario::{Lang, compile, format, has_errors};
 use std::io::Write;
 
-pub fn run(options: &Link, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Link, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
     check(&source, options.at, "link")?;
     let view = View { time: options.at, ..View::default() };
@@ -32,7 +32,7 @@ pub fn run(options: &Link, lang: Lang, out: &mut impl Write) -> Answer {
 
 /// Links must work for ever, so the script must have no errors, and the time must be within the
 /// run. `made` names what would have been made of it.
-pub fn check(source: &Source, at: Option<Time>, made: &str) -> Result<(), Failure> {
+pub(crate) fn check(source: &Source, at: Option<Time>, made: &str) -> Result<(), Failure> {
     let compiled = compile(&source.text);
     if has_errors(&compiled.diagnostics) {
         let rendered = excerpt::render_all(&compiled.diagnostics, source, Paint::of_stderr());

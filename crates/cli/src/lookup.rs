@@ -17,7 +17,7 @@ const BYTES_MAX: usize = 64 << 20;
 const EXPLAINED_MAX: usize = 5;
 
 #[derive(Args, Debug)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// An error, a stack trace, an alert's name or a question; or one file, or `-` for standard
     /// input
     #[arg(value_name = "TEXT", required_unless_present = "list")]
@@ -33,7 +33,7 @@ pub struct Arguments {
     json: bool,
 }
 
-pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> Answer {
     let lang = chosen.unwrap_or_default();
     if options.list {
         list(options.json, lang, out)?;
@@ -51,7 +51,7 @@ pub fn run(options: &Arguments, chosen: Option<Lang>, out: &mut impl Write) -> A
 }
 
 /// In the language of the question, unless one was `chosen`. Fails if nothing fits.
-pub fn ask(text: &str, chosen: Option<Lang>) -> Result<Reply, Failure> {
+pub(crate) fn ask(text: &str, chosen: Option<Lang>) -> Result<Reply, Failure> {
     let lang = chosen.unwrap_or_else(|| highwater_lookup::language(text, Lang::En));
     let reply = highwater_lookup::ask(text, lang);
     if reply.is_empty() {
@@ -113,7 +113,7 @@ fn script(reply: &Reply) -> Result<&str, Failure> {
     })
 }
 
-pub fn print(reply: &Reply, out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn print(reply: &Reply, out: &mut impl Write) -> io::Result<()> {
     let (answer, headings) = (&reply.answer, &reply.answer.headings);
     reply.closest.iter().try_for_each(|question| writeln!(out, "{question}"))?;
     if let Some(lead) = reply.lead() {

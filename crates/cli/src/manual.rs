@@ -9,13 +9,13 @@ use std::io::Write;
 use std::path::Path;
 
 /// Prints what a shell needs to complete `highwater`.
-pub fn completions(shell: Shell, out: &mut impl Write) -> Answer {
+pub(crate) fn completions(shell: Shell, out: &mut impl Write) -> Answer {
     clap_complete::generate(shell, &mut Arguments::command(), "highwater", out);
     Ok(true)
 }
 
 /// Writes the manual pages and the completions of every shell into a folder, for releases.
-pub fn write(folder: &Path) -> Answer {
+pub(crate) fn write(folder: &Path) -> Answer {
     // The generators overwrite whatever they find, so they get a folder of their own.
     let drafts = tempfile::tempdir()?;
     clap_mangen::generate_to(Arguments::command(), &drafts)?;

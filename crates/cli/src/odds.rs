@@ -12,7 +12,7 @@ use highwater_words::texts;
 use std::io::Write;
 
 /// Prints a line for each moment, with the share of runs that end in the same harm.
-pub fn run(source: &Source, out: &mut impl Write) -> Answer {
+pub(crate) fn run(source: &Source, out: &mut impl Write) -> Answer {
     let Ran { plan, run } = ran(source, None, Recording::History, Checks::Rest)?;
     let (lang, t) = (source.lang, texts(source.lang).search);
     let Some(odds) = odds(&source.text, FUTURES) else {

@@ -19,7 +19,7 @@ use std::io::Write;
 /// possible. Otherwise it is one of the next, or any.
 const PORTS: [u16; 5] = [9292, 9293, 9294, 9295, 0];
 
-pub fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Open, lang: Lang, out: &mut impl Write) -> Answer {
     let page = page::files()?;
     let first = options.file.as_deref().map(|file| first(file, lang)).transpose()?;
     let (file, fragment) = first.unwrap_or_default();

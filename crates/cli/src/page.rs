@@ -8,7 +8,7 @@ static PAGE: Option<Dir> = Some(include_dir::include_dir!("$HIGHWATER_PAGE"));
 #[cfg(not(feature = "page"))]
 static PAGE: Option<Dir> = None;
 
-pub fn files() -> Result<&'static Dir<'static>, Failure> {
+pub(crate) fn files() -> Result<&'static Dir<'static>, Failure> {
     PAGE.as_ref().ok_or_else(|| {
         Failure::new(
             "this `highwater` was built without the playground",

@@ -18,57 +18,57 @@ const DIM: (char, &str) = ('\u{fdd6}', "\x1b[2m");
 
 /// Paints or leaves as it is. Colours stand beside words, never in their place.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Paint {
+pub(crate) struct Paint {
     on: bool,
 }
 
 impl Paint {
     /// Colours if standard output is a terminal and nobody minds (<https://no-color.org>).
-    pub fn of_stdout() -> Paint {
+    pub(crate) fn of_stdout() -> Paint {
         Paint { on: AutoStream::choice(&io::stdout()) != ColorChoice::Never }
     }
 
-    pub fn of_stderr() -> Paint {
+    pub(crate) fn of_stderr() -> Paint {
         Paint { on: AutoStream::choice(&io::stderr()) != ColorChoice::Never }
     }
 
     /// No colours: what is written is read by programs.
-    pub fn none() -> Paint {
+    pub(crate) fn none() -> Paint {
         Paint { on: false }
     }
 
     /// A heading.
-    pub fn bold(self, text: &str) -> String {
+    pub(crate) fn bold(self, text: &str) -> String {
         self.with(BOLD, text)
     }
 
     /// Bad news.
-    pub fn red(self, text: &str) -> String {
+    pub(crate) fn red(self, text: &str) -> String {
         self.with(RED, text)
     }
 
     /// Good news.
-    pub fn green(self, text: &str) -> String {
+    pub(crate) fn green(self, text: &str) -> String {
         self.with(GREEN, text)
     }
 
     /// A caution.
-    pub fn yellow(self, text: &str) -> String {
+    pub(crate) fn yellow(self, text: &str) -> String {
         self.with(YELLOW, text)
     }
 
     /// Where something stands.
-    pub fn blue(self, text: &str) -> String {
+    pub(crate) fn blue(self, text: &str) -> String {
         self.with(BLUE, text)
     }
 
     /// What matters less.
-    pub fn dim(self, text: &str) -> String {
+    pub(crate) fn dim(self, text: &str) -> String {
         self.with(DIM, text)
     }
 
     /// The escape sequence for a mark, if colours are on.
-    pub fn escape(self, mark: char) -> Option<&'static str> {
+    pub(crate) fn escape(self, mark: char) -> Option<&'static str> {
         MARKS.iter().find(|(own, _)| self.on && *own == mark).map(|(_, escape)| *escape)
     }
 
@@ -77,6 +77,6 @@ impl Paint {
     }
 }
 
-pub fn is_mark(character: char) -> bool {
+pub(crate) fn is_mark(character: char) -> bool {
     (RESET.0..=DIM.0).contains(&character)
 }

@@ -23,7 +23,7 @@ const SIGNS: [&str; 3] = ["DejaVu Sans", "Segoe UI Symbol", "Apple Symbols"];
 /// Makes up for a wide font.
 const NARROWER: &str = "text{letter-spacing:-0.02em}.f-b,[font-weight]{letter-spacing:-0.05em}";
 
-pub struct Painter {
+pub(crate) struct Painter {
     /// For English pictures, and for Chinese ones.
     fonts: [FontdbResolver; 2],
     has_latin: bool,
@@ -33,7 +33,7 @@ pub struct Painter {
 }
 
 impl Painter {
-    pub fn new() -> Painter {
+    pub(crate) fn new() -> Painter {
         let mut all = Database::new();
         all.load_system_fonts();
         Painter::with(&all)
@@ -51,12 +51,12 @@ impl Painter {
     }
 
     /// Whether it has a font for the language.
-    pub fn can_write(&self, lang: Lang) -> bool {
+    pub(crate) fn can_write(&self, lang: Lang) -> bool {
         self.has_han || self.has_latin && lang == Lang::En
     }
 
     /// Fails if the text of a picture would be missing.
-    pub fn check(&self, svg: &str) -> Result<(), Failure> {
+    pub(crate) fn check(&self, svg: &str) -> Result<(), Failure> {
         let (lang, font) = match svg.contains(highwater_words::is_ideograph) {
             true => (Lang::ZhHans, "Noto Sans CJK"),
             false => (Lang::En, "Liberation Sans"),
@@ -69,14 +69,14 @@ impl Painter {
     }
 
     /// Says so if texts will be longer than their places.
-    pub fn warn_if_wide(&self) {
+    pub(crate) fn warn_if_wide(&self) {
         if self.is_wide {
             crate::import::warn("texts may overlap: install Liberation Sans or Arial");
         }
     }
 
     /// The picture in this width; without one, in twice its own.
-    pub fn pixels(&self, svg: &str, width: Option<u32>) -> Result<Pixmap, Failure> {
+    pub(crate) fn pixels(&self, svg: &str, width: Option<u32>) -> Result<Pixmap, Failure> {
         let font = &self.fonts[usize::from(self.has_han && svg.contains(" lang=\"zh"))];
         let resolvers = Resolvers { font, ..Resolvers::default() };
         let style_sheet = self.is_wide.then(|| NARROWER.to_owned());
@@ -92,12 +92,12 @@ impl Painter {
         Ok(pixels)
     }
 
-    pub fn png(&self, svg: &str, width: Option<u32>) -> Result<Vec<u8>, Failure> {
+    pub(crate) fn png(&self, svg: &str, width: Option<u32>) -> Result<Vec<u8>, Failure> {
         self.pixels(svg, width)?.encode_png().map_err(failed)
     }
 }
 
-pub fn failed(error: impl std::fmt::Display) -> Failure {
+pub(crate) fn failed(error: impl std::fmt::Display) -> Failure {
     format!("can't draw the picture: {error}").into()
 }
 

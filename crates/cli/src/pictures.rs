@@ -14,18 +14,18 @@ fn root(svg: &str) -> &str {
 }
 
 /// Whether Highwater drew it.
-pub fn is_ours(svg: &str) -> bool {
+pub(crate) fn is_ours(svg: &str) -> bool {
     root(svg).contains(OURS)
 }
 
 /// The same, or a card, or a picture of the cluster or of a figure.
-pub fn is_rendered(svg: &str) -> bool {
+pub(crate) fn is_rendered(svg: &str) -> bool {
     let others = [" id=\"hw-card\"", " id=\"hw-cluster\"", FIGURE];
     is_ours(svg) || others.iter().any(|id| root(svg).contains(id))
 }
 
 /// Whether a file has this drawing, with the line and the script that `highwater render` adds.
-pub fn is_rendering_of(file: &str, drawing: &str) -> bool {
+pub(crate) fn is_rendering_of(file: &str, drawing: &str) -> bool {
     Lang::ALL.iter().any(|(lang, _)| {
         let whole = svg::with_origin(drawing, Theme::Auto, *lang);
         let rest = whole.strip_suffix("</svg>\n").and_then(|start| file.strip_prefix(start));
@@ -34,13 +34,13 @@ pub fn is_rendering_of(file: &str, drawing: &str) -> bool {
 }
 
 /// Marks a picture for which someone chose a time, a partition, a seed or a theme.
-pub fn marked_as_custom(svg: &str) -> String {
+pub(crate) fn marked_as_custom(svg: &str) -> String {
     svg.replacen(OURS, &format!("{OURS}{CUSTOM}"), 1)
 }
 
 /// Whether `highwater docs` draws such pictures: the still picture of a figure, or the usual charts
 /// of a whole run. Only the title tells those from messages and comparisons.
-pub fn is_usual(svg: &str) -> bool {
+pub(crate) fn is_usual(svg: &str) -> bool {
     let title = svg.split_once("</title>").map_or("", |(before, _)| before);
     let is_charts = |(lang, _): &(Lang, &str)| {
         let x = texts(*lang).chart;

@@ -11,7 +11,7 @@ use std::io::{self, Write};
 
 /// Lists the presets, or prints the script of one, by the rules of another release if one is named.
 /// A question gets the answer of `lookup`.
-pub fn run(
+pub(crate) fn run(
     id: Option<&str>,
     release: Option<&str>,
     as_json: bool,

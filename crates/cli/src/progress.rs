@@ -21,7 +21,7 @@ static IS_OVER: Mutex<bool> = Mutex::new(false);
 
 /// Starts the clock, unless it is running. Call it once the input is read: a person may be typing
 /// that.
-pub fn start(lang: highwater_words::Lang) {
+pub(crate) fn start(lang: highwater_words::Lang) {
     static STARTED: Once = Once::new();
     if !io::stderr().is_terminal() {
         return;
@@ -42,7 +42,7 @@ pub fn start(lang: highwater_words::Lang) {
 }
 
 /// Removes the bar for good.
-pub fn end() {
+pub(crate) fn end() {
     if let Ok(mut is_over) = IS_OVER.lock() {
         *is_over = true;
         BAR.finish_and_clear();
@@ -51,18 +51,18 @@ pub fn end() {
 }
 
 /// Does something while the bar is off the screen.
-pub fn hidden<T>(work: impl FnOnce() -> T) -> T {
+pub(crate) fn hidden<T>(work: impl FnOnce() -> T) -> T {
     BAR.suspend(work)
 }
 
 /// A part of the work whose size is known. Within another stage it shows nothing.
-pub struct Stage {
+pub(crate) struct Stage {
     has_bar: bool,
 }
 
 impl Stage {
     /// A stage of a single step leaves the bar to the stages within it.
-    pub fn new(label: &'static str, steps: u64) -> Stage {
+    pub(crate) fn new(label: &'static str, steps: u64) -> Stage {
         let has_bar = steps > 1 && !IS_TAKEN.swap(true, Ordering::Relaxed);
         if has_bar {
             BAR.set_length(steps);
@@ -72,7 +72,7 @@ impl Stage {
         Stage { has_bar }
     }
 
-    pub fn set(&self, done: u64) {
+    pub(crate) fn set(&self, done: u64) {
         if self.has_bar {
             BAR.set_position(done);
         }
@@ -89,14 +89,18 @@ impl Drop for Stage {
 }
 
 /// The results of `work` for the numbers below `jobs`, in their order, from every core.
-pub fn map<T: Send>(label: &'static str, jobs: usize, work: impl Fn(usize) -> T + Sync) -> Vec<T> {
+pub(crate) fn map<T: Send>(
+    label: &'static str,
+    jobs: usize,
+    work: impl Fn(usize) -> T + Sync,
+) -> Vec<T> {
     let stage = Stage::new(label, jobs as u64);
     highwater_trials::pool::map((0..jobs).inspect(|number| stage.set(*number as u64)), work)
 }
 
 /// The same for work that can take minutes in CI. Without a terminal, a line tells each tenth once
 /// the work has taken some seconds.
-pub fn map_aloud<T: Send>(
+pub(crate) fn map_aloud<T: Send>(
     lang: highwater_words::Lang,
     label: &'static str,
     jobs: usize,

@@ -1,9 +1,9 @@
 //! `highwater render`: draws a run as an SVG, a PNG or a GIF.
 
 mod card;
-pub mod carried;
+pub(crate) mod carried;
 mod covered;
-pub mod output;
+pub(crate) mod output;
 
 use crate::arguments::{Colours, Render, View};
 use crate::diff::Earlier;
@@ -23,7 +23,7 @@ use highwater_sim::{PartitionHistory, Recording, Run};
 use output::{Format, Still};
 use std::io::Write;
 
-pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
     output::refuse_input(&options.output, &options.file)?;
     let format = Format::of(&options.output)?;
     let view = view(options, format)?;
@@ -77,7 +77,7 @@ pub fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer {
 }
 
 /// Pixels can't follow their reader's system.
-pub fn theme(options: &Render) -> Theme {
+pub(crate) fn theme(options: &Render) -> Theme {
     match (options.theme, Format::of(&options.output)) {
         (Colours::Auto, Ok(Format::Png | Format::Gif)) => Theme::Light,
         (colours, _) => colours.into(),
@@ -196,7 +196,7 @@ fn messages(
     })
 }
 
-pub fn width(width: u32) -> Result<u32, Failure> {
+pub(crate) fn width(width: u32) -> Result<u32, Failure> {
     let (min, max) = (Options::WIDTH_MIN, Options::WIDTH_MAX);
     if (min..=max).contains(&width) {
         return Ok(width);
@@ -206,7 +206,7 @@ pub fn width(width: u32) -> Result<u32, Failure> {
 }
 
 /// The partition that `orders/0` or `orders` names; the first if nothing is named.
-pub fn partition(wanted: Option<&str>, run: &Run) -> Result<PartitionId, Failure> {
+pub(crate) fn partition(wanted: Option<&str>, run: &Run) -> Result<PartitionId, Failure> {
     let Some(wanted) = wanted else { return Ok(first_partition(run.history())) };
     let names = Names::new(run.schedule());
     names.find_partition(run.history(), wanted).ok_or_else(|| {

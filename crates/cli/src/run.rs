@@ -1,6 +1,6 @@
 //! `highwater run`: runs scripts and tells how they ended.
 
-pub mod untested;
+pub(crate) mod untested;
 
 use crate::arguments::{self, Format};
 use crate::failure::Failure;
@@ -23,7 +23,7 @@ use std::pin::pin;
 use std::sync::Arc;
 
 /// Runs the scripts and writes what came of them. No if something that one expects is not so.
-pub fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer {
     match options.format() {
         Format::Junit => all_as_junit(options, lang, out),
         Format::Json if options.files.len() > 1 => Err(Failure::new(
@@ -83,7 +83,7 @@ fn one(options: &arguments::Run, file: &str, lang: Lang, out: &mut impl Write) -
 }
 
 /// The verdict on a run, with its causes.
-pub fn verdict<'a>(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
+pub(crate) fn verdict<'a>(plan: &'a Plan, run: &'a Run, lang: Lang) -> Verdict<'a> {
     let verdict = Verdict::of(plan, run, lang);
     let inquiry = verdict.inquiry().on_threads(highwater_trials::pool::cores());
     let (spent, budget) = inquiry.progress();
@@ -134,7 +134,11 @@ fn all_as_junit(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> A
 }
 
 /// What came of a run in which an expectation failed, and why it failed.
-pub fn reasons(verdict: &Verdict, plan: &Plan, expect: &ExpectReport) -> (String, Vec<String>) {
+pub(crate) fn reasons(
+    verdict: &Verdict,
+    plan: &Plan,
+    expect: &ExpectReport,
+) -> (String, Vec<String>) {
     let mut lines = verdict.lines().into_iter();
     let first = lines.next().unwrap_or_default();
     let own = explanation(verdict, plan, expect);
@@ -161,24 +165,24 @@ fn as_junit(options: &arguments::Run, file: &str, lang: Lang) -> Result<(Suite, 
 }
 
 #[derive(Debug)]
-pub struct Ran {
+pub(crate) struct Ran {
     pub plan: Plan,
     pub run: Run,
 }
 
 /// Whether checks read along with a run, which takes longer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Checks {
+pub(crate) enum Checks {
     Read,
     Rest,
 }
 
 /// Simulated events between two updates of the progress bar.
-pub const SLICE: u64 = 200_000;
+pub(crate) const SLICE: u64 = 200_000;
 
 /// Runs a script to its end; `seed` takes the place of the script's own. Warnings go to standard
 /// error.
-pub fn ran(
+pub(crate) fn ran(
     source: &Source,
     seed: Option<u64>,
     recording: Recording,
@@ -205,12 +209,12 @@ pub fn ran(
 }
 
 /// Compiles a script, and prints its warnings.
-pub fn planned(source: &Source) -> Result<Plan, Failure> {
+pub(crate) fn planned(source: &Source) -> Result<Plan, Failure> {
     plan_of(compile_at(&source.text, source.first_line), source)
 }
 
 /// The plan of a compiled script, whose warnings it prints.
-pub fn plan_of(compiled: Compiled, source: &Source) -> Result<Plan, Failure> {
+pub(crate) fn plan_of(compiled: Compiled, source: &Source) -> Result<Plan, Failure> {
     let errors = has_errors(&compiled.diagnostics);
     let paint = Paint::of_stderr();
     let rendered = excerpt::render_all(&compiled.diagnostics, source, paint);
@@ -232,7 +236,7 @@ fn too_much(run: &Run, limit: Limit, lang: Lang) -> Failure {
 }
 
 /// An instant was asked for that the run does not reach.
-pub fn beyond_end(time: Time, end: Time) -> Failure {
+pub(crate) fn beyond_end(time: Time, end: Time) -> Failure {
     Failure::new(
         format!("{} is after the end of the run", instant(time)),
         format!("the run ends at {}", instant(end)),

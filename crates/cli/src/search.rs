@@ -16,7 +16,7 @@ use std::io::Write;
 use std::panic;
 
 /// Searches on every core; the answer is whether nothing was found.
-pub fn run(options: &arguments::Search, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &arguments::Search, lang: Lang, out: &mut impl Write) -> Answer {
     if let Some(SearchCommand::Merge { folder }) = &options.other {
         progress::start(lang);
         let (search, report) = shards::merged(folder)?;
@@ -73,7 +73,7 @@ fn search(options: &arguments::Search, lang: Lang) -> Result<Search, Failure> {
 }
 
 /// What a search tries.
-pub struct Scope<'a> {
+pub(crate) struct Scope<'a> {
     pub faults: &'a Budget,
     pub schedules: u64,
     pub seed: u32,
@@ -81,7 +81,7 @@ pub struct Scope<'a> {
 
 impl Scope<'_> {
     /// The search for the first finding around a script.
-    pub fn search(&self, source: &Source) -> Result<Search, Failure> {
+    pub(crate) fn search(&self, source: &Source) -> Result<Search, Failure> {
         // If the script can't run to its end, fail here and not in every schedule.
         ran(source, None, Recording::Outcome, Checks::Rest)?;
         let space = Space::around(&source.text, self.faults.clone());
@@ -95,7 +95,7 @@ impl Scope<'_> {
 }
 
 /// Prints a finding with its reason, its script and a link.
-pub fn tell(finding: &Finding, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
+pub(crate) fn tell(finding: &Finding, lang: Lang, out: &mut impl Write) -> std::io::Result<()> {
     for sentence in finding.sentences(lang) {
         writeln!(out, "{sentence}")?;
     }
@@ -119,7 +119,7 @@ fn tell_of_panics() {
 }
 
 /// Runs a search, with a progress bar.
-pub fn with_progress(search: &Search, threads: usize, lang: Lang) -> Report {
+pub(crate) fn with_progress(search: &Search, threads: usize, lang: Lang) -> Report {
     progress::start(lang);
     let schedules = search.numbers.end - search.numbers.start;
     let stage = Stage::new(texts(lang).progress.searching, schedules);

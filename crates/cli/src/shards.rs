@@ -45,7 +45,7 @@ struct CoveredFields {
 }
 
 /// Writes a part into the folder, and creates the folder if it doesn't exist.
-pub fn write(
+pub(crate) fn write(
     search: &Search,
     (part, parts): (u64, u64),
     report: &Report,
@@ -70,7 +70,7 @@ pub fn write(
 }
 
 /// Combines the parts in a folder.
-pub fn merged(folder: &Path) -> Result<(Search, Report), Failure> {
+pub(crate) fn merged(folder: &Path) -> Result<(Search, Report), Failure> {
     let parts = read(folder)?;
     let Some(first) = parts.first() else {
         let message = format!("there are no parts of a search in {}", terminal::name(folder));

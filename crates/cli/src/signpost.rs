@@ -27,7 +27,7 @@ enum Kind {
 }
 
 /// The hint for the first argument that another command takes.
-pub fn after(command: &Command, status: ExitCode, lang: Lang) -> Option<String> {
+pub(crate) fn after(command: &Command, status: ExitCode, lang: Lang) -> Option<String> {
     use Kind::{Document, Error, Folder, Logs, Script, Setup};
     use std::slice::from_ref;
     let owned: Vec<String>;
@@ -72,7 +72,7 @@ pub fn after(command: &Command, status: ExitCode, lang: Lang) -> Option<String> 
 }
 
 /// The hint for a file in place of a command, two scripts after `compare`, or a missing `--`.
-pub fn after_wrong_usage(error: &clap::Error) -> Option<String> {
+pub(crate) fn after_wrong_usage(error: &clap::Error) -> Option<String> {
     let context = |kind| error.get(kind).map(ToString::to_string);
     if error.kind() == ErrorKind::InvalidSubcommand {
         let argument = context(ContextKind::InvalidSubcommand)?;

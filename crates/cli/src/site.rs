@@ -19,7 +19,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 #[derive(Args, Debug)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// The folder to write into; its other files stay as they are
     #[arg(value_name = "DIR", required_unless_present_any = ["single", "script"])]
     folder: Option<PathBuf>,
@@ -69,7 +69,7 @@ fn base(text: &str) -> Result<String, String> {
     }
 }
 
-pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
     if let Some(file) = &options.single {
         return single::run(file, options.script.as_deref(), lang, out);
     }

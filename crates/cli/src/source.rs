@@ -13,7 +13,7 @@ use std::io;
 use std::path::Path;
 
 #[derive(Debug)]
-pub struct Source {
+pub(crate) struct Source {
     /// For messages: the path, `<stdin>`, `preset:ID`, `<link>` or `<import PATH>`.
     pub name: String,
     /// Its lines end with `\n`.
@@ -33,7 +33,7 @@ pub struct Source {
 }
 
 impl Source {
-    pub fn new(name: &str, text: String, lang: Lang) -> Source {
+    pub(crate) fn new(name: &str, text: String, lang: Lang) -> Source {
         let (name, view) = (terminal::name(name), View::default());
         Source {
             name,
@@ -48,12 +48,12 @@ impl Source {
     }
 
     /// Whether it was made of a setup or of logs.
-    pub fn is_generated(&self) -> bool {
+    pub(crate) fn is_generated(&self) -> bool {
         self.imported_from.is_some() || self.name == "<import <stdin>>"
     }
 
     /// The text for a link. Warns if that lacks a password.
-    pub fn to_share(&self) -> Cow<'_, str> {
+    pub(crate) fn to_share(&self) -> Cow<'_, str> {
         if let Some(first) = secrets::find(&self.text).first() {
             let place = format!("{}:{}", self.name, self.text[..first.end].lines().count());
             import::warn(&highwater_words::texts(self.lang).link.secret_masked(&place));
@@ -62,7 +62,7 @@ impl Source {
     }
 
     /// The argument that names this source again; `FILE` for standard input and for long links.
-    pub fn argument(&self) -> String {
+    pub(crate) fn argument(&self) -> String {
         let path = self.file.as_ref().and_then(|file| file.path.to_str());
         let preset = self.name.starts_with("preset:").then_some(&*self.name);
         let name = path.or(preset).or(self.imported_from.as_deref());
@@ -71,12 +71,12 @@ impl Source {
 }
 
 /// Reads what `argument` names: see the help of the command line.
-pub fn read(argument: &str, lang: Lang) -> Result<Source, Failure> {
+pub(crate) fn read(argument: &str, lang: Lang) -> Result<Source, Failure> {
     read_or_import(argument, ExampleFailure::Example, lang)
 }
 
 /// The same for a command that adds failures of its own.
-pub fn read_for_search(argument: &str, lang: Lang) -> Result<Source, Failure> {
+pub(crate) fn read_for_search(argument: &str, lang: Lang) -> Result<Source, Failure> {
     read_or_import(argument, ExampleFailure::None, lang)
 }
 
@@ -121,7 +121,7 @@ fn of_picture(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
 }
 
 /// The replay of an incident, if `argument` names logs.
-pub fn of_logs(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
+pub(crate) fn of_logs(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
     Ok(incident::in_place_of_script(argument, lang)?.map(|script| {
         let source = Source::new(&format!("<incident {argument}>"), script, lang);
         Source { imported_from: Some(argument.to_owned()), ..source }
@@ -129,7 +129,7 @@ pub fn of_logs(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
 }
 
 /// Whether a file isn't meant as a script, by what [`read_as_written`] gave for it.
-pub fn may_be_setup(argument: &str, written: &Result<Source, Failure>) -> bool {
+pub(crate) fn may_be_setup(argument: &str, written: &Result<Source, Failure>) -> bool {
     match written {
         _ if argument.ends_with(".hw") => false,
         Ok(Source { file, name, text, .. }) => {
@@ -143,7 +143,7 @@ pub fn may_be_setup(argument: &str, written: &Result<Source, Failure>) -> bool {
 }
 
 /// Reads a script or a lesson, and imports nothing.
-pub fn read_as_written(argument: &str, lang: Lang) -> Result<Source, Failure> {
+pub(crate) fn read_as_written(argument: &str, lang: Lang) -> Result<Source, Failure> {
     let source = if let Some(id) = argument.strip_prefix("preset:") {
         Source::new(argument, preset(id)?.script_in(lang), lang)
     } else if is_link(argument) && !Path::new(argument).is_file() {
@@ -174,7 +174,7 @@ fn or_its_link(source: Source) -> Result<Source, Failure> {
 }
 
 /// Whether `argument` is the path of a file that could be created.
-pub fn is_new_file(argument: &str) -> bool {
+pub(crate) fn is_new_file(argument: &str) -> bool {
     let path = Path::new(argument);
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     let is_name = argument != "-" && !argument.starts_with("preset:") && !is_link(argument);
@@ -184,7 +184,7 @@ pub fn is_new_file(argument: &str) -> bool {
         && folder.is_none_or(Path::is_dir)
 }
 
-pub fn preset(id: &str) -> Result<&'static presets::Preset, Failure> {
+pub(crate) fn preset(id: &str) -> Result<&'static presets::Preset, Failure> {
     presets::find(id).ok_or_else(|| {
         Failure::new(format!("there is no example `{id}`"), "`highwater presets` lists them")
     })
@@ -202,7 +202,7 @@ fn from_link(link: &str, what: &str, lang: Lang) -> Result<Source, Failure> {
 }
 
 /// The script to compare a source with: the one that `argument` names, or that of its link.
-pub fn earlier(source: &Source, argument: Option<&str>) -> Result<Option<Source>, Failure> {
+pub(crate) fn earlier(source: &Source, argument: Option<&str>) -> Result<Option<Source>, Failure> {
     let linked = |text: &String| Source::new("<link>", text.clone(), source.lang);
     let named = argument.map(|argument| read(argument, source.lang)).transpose()?;
     Ok(named.or_else(|| source.before.as_ref().map(linked)))

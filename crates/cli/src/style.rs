@@ -8,23 +8,23 @@ use std::io::{self, Write};
 use unicode_width::UnicodeWidthStr;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Style {
+pub(crate) struct Style {
     pub lang: Lang,
     pub paint: Paint,
 }
 
 impl Style {
-    pub fn texts(self) -> &'static Texts {
+    pub(crate) fn texts(self) -> &'static Texts {
         highwater_words::texts(self.lang)
     }
 
     /// A heading after an empty line.
-    pub fn heading(self, text: &str, out: &mut impl Write) -> io::Result<()> {
+    pub(crate) fn heading(self, text: &str, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "\n{}", self.paint.bold(text))
     }
 
     /// `line 6: leader of orders/0 = 2, but it was 1`
-    pub fn expectation(self, expect: &ExpectReport) -> String {
+    pub(crate) fn expectation(self, expect: &ExpectReport) -> String {
         let (x, line) = (self.texts().summary, expect.line.to_string());
         match expect.held {
             true => x.expected(&line, &expect.text),
@@ -34,6 +34,6 @@ impl Style {
 }
 
 /// Fills up with spaces to a width in the terminal, where Chinese characters take two columns.
-pub fn pad(text: &str, width: usize) -> String {
+pub(crate) fn pad(text: &str, width: usize) -> String {
     format!("{text}{}", " ".repeat(width.saturating_sub(text.width())))
 }

@@ -21,7 +21,7 @@ use highwater_sim::{Process, Run};
 use highwater_words::SummaryTexts;
 use std::io::{self, Write};
 
-pub struct Extras<'a> {
+pub(crate) struct Extras<'a> {
     /// The command that finds settings to prevent the harm.
     pub advise: &'a str,
     /// What rolling restarts did to writes, a line each.
@@ -37,7 +37,7 @@ pub struct Extras<'a> {
 }
 
 /// Writes the whole summary: the result, its causes, what to do next, and then the figures.
-pub fn write(
+pub(crate) fn write(
     report: &Report,
     run: &Run,
     extras: &Extras,

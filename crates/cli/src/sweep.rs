@@ -14,7 +14,7 @@ use highwater_sim::pause::at_once;
 use std::io::{self, Write};
 
 #[derive(Args, Debug)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// Script to read
     pub file: String,
     /// One or two things to vary: a setting (`acks`, `min.insync.replicas=1..3`, `web:acks=1,all`),
@@ -36,7 +36,7 @@ enum Format {
     Json,
 }
 
-pub fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &Arguments, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
     run::planned(&source)?;
     let variations =

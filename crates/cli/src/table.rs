@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use unicode_width::UnicodeWidthStr;
 
 /// `paint` gets a cell's row, its column and its text.
-pub fn write(
+pub(crate) fn write(
     rows: &[Vec<String>],
     paint: impl Fn(usize, usize, &str) -> String,
     out: &mut impl Write,

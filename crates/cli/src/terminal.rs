@@ -8,13 +8,13 @@ use std::io::{self, BufWriter, IsTerminal, LineWriter, Write};
 use std::path::Path;
 
 /// A stream that replaces control characters, and turns the marks of [`Paint`] into colours.
-pub struct Output {
+pub(crate) struct Output {
     stream: Box<dyn Write>,
     paint: Paint,
     is_terminal: bool,
 }
 
-pub fn stdout() -> Output {
+pub(crate) fn stdout() -> Output {
     let is_terminal = io::stdout().is_terminal();
     let stream: Box<dyn Write> = match is_terminal {
         true => Box::new(LineWriter::new(AboveProgress(AutoStream::always(io::stdout())))),
@@ -24,14 +24,14 @@ pub fn stdout() -> Output {
 }
 
 /// Writes to standard error. A message that can't be written must not stop the work.
-pub fn complain(text: &str) {
+pub(crate) fn complain(text: &str) {
     let text = safe(text, Paint::of_stderr());
     let _ = AboveProgress(AutoStream::always(io::stderr())).write_all(text.as_bytes());
 }
 
 impl Output {
     /// Writes a whole script. A file or a pipe gets it unchanged.
-    pub fn write_script(&mut self, text: &str) -> io::Result<()> {
+    pub(crate) fn write_script(&mut self, text: &str) -> io::Result<()> {
         if self.is_terminal { self } else { &mut self.stream as &mut dyn Write }
             .write_all(text.as_bytes())
     }
@@ -70,7 +70,7 @@ fn safe(text: &str, paint: Paint) -> String {
 
 /// Discards what is written once the reader has gone, as `head` does. So the command goes on, and
 /// ends with its own status.
-pub struct UntilClosed<W>(pub W);
+pub(crate) struct UntilClosed<W>(pub W);
 
 impl<W: Write> Write for UntilClosed<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
@@ -101,13 +101,13 @@ impl<W: Write> Write for AboveProgress<W> {
 }
 
 /// A file's name for a message. It stays in its line, and doesn't begin as a command to CI does.
-pub fn name(path: impl AsRef<Path>) -> String {
+pub(crate) fn name(path: impl AsRef<Path>) -> String {
     let name = path.as_ref().to_string_lossy().replace('\n', "\\n");
     if name.trim_start().starts_with("::") { format!("./{name}") } else { name }
 }
 
 /// A path as one argument for the reader's shell.
-pub fn quoted(path: &str) -> String {
+pub(crate) fn quoted(path: &str) -> String {
     let path = if path.starts_with('-') { format!("./{path}") } else { path.to_owned() };
     let is_plain =
         |c: char| c.is_alphanumeric() || "-_./:".contains(c) || cfg!(windows) && c == '\\';
@@ -122,7 +122,7 @@ pub fn quoted(path: &str) -> String {
 }
 
 /// Any text as one argument.
-pub fn word(text: &str) -> String {
+pub(crate) fn word(text: &str) -> String {
     match cfg!(windows) {
         true => windows_word(text),
         false => shlex::try_quote(text).map_or_else(|_| text.to_owned(), Into::into),

@@ -42,7 +42,7 @@ Exit status: 0 nothing was found; 1 records were lost, repeated or stalled; 2 it
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HELP)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// Your setup, such as a Compose file, a script, or both. A script's faults replace the
     /// scenarios [default: three brokers]
     #[arg(value_name = "FILE")]
@@ -135,7 +135,7 @@ fn wait(text: &str) -> Result<Time, String> {
     is_sound.then_some(time).ok_or_else(|| "write a time from 1s to 1h".to_owned())
 }
 
-pub fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
+pub(crate) fn run(options: &Arguments, lang: Lang, out: &mut Output) -> Answer {
     let inputs = options.files.iter().chain(options.input.iter().map(|input| &input.sample));
     let inputs = Vec::from_iter(inputs.map(Path::new).chain(options.command.iter().map(Path::new)));
     if let Some(path) = &options.report {

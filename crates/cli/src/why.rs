@@ -18,7 +18,7 @@ const ADVICE_EVENTS_MAX: u64 = 10_000_000;
 
 /// Runs the script and explains what happened: its story, every event by time, or what
 /// lies nearest to an instant.
-pub fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
     if options.odds {
         return odds::run(&source, out);

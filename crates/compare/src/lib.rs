@@ -24,10 +24,10 @@ mod properties;
 mod random;
 
 pub use comparing::Comparing;
-pub use note::Note;
+pub(crate) use note::Note;
 pub use scheme::{CopiesNeeded, Scheme};
 pub use table::table;
-pub use tally::{Figures, STALL_MIN};
+pub use tally::Figures;
 pub use written::Written;
 
 use highwater_protocol::{NodeId, PartitionId};

@@ -28,7 +28,7 @@ pub enum Scheme {
 pub struct OwnAcks([Option<Acks>; 3]);
 
 impl OwnAcks {
-    pub fn new(used: impl Fn(Acks) -> bool) -> OwnAcks {
+    pub(crate) fn new(used: impl Fn(Acks) -> bool) -> OwnAcks {
         OwnAcks([Acks::All, Acks::Leader, Acks::None].map(|acks| Some(acks).filter(|_| used(acks))))
     }
 

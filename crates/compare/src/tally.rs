@@ -6,7 +6,7 @@ use highwater_sim::ledger::Latency;
 use highwater_sim::{Run, Step};
 
 /// From this length on, a time without an acknowledgement counts as unavailable.
-pub const STALL_MIN: Micros = Micros::from_millis(1_000);
+pub(crate) const STALL_MIN: Micros = Micros::from_millis(1_000);
 
 /// One producer's records in the partition.
 #[derive(Clone, Debug)]
@@ -70,7 +70,7 @@ impl Figures {
 }
 
 impl Tally {
-    pub fn new(run: &Run, partition: PartitionId) -> Tally {
+    pub(crate) fn new(run: &Run, partition: PartitionId) -> Tally {
         let producers = 0..run.schedule().producers.len();
         Tally::of(producers.map(|index| run.producer_node(index)), partition)
     }
@@ -88,7 +88,7 @@ impl Tally {
         }
     }
 
-    pub fn read(&mut self, step: Step<'_>) {
+    pub(crate) fn read(&mut self, step: Step<'_>) {
         let messages = step.outbox.posted().filter(|envelope| counts(envelope));
         self.figures.messages += messages.count() as u64;
         if let Some(at) = self.records.iter().position(|of| of.producer == step.node) {
@@ -155,7 +155,7 @@ impl Tally {
     }
 
     /// The figures at the end of the run that was read.
-    pub fn finish(self, run: &Run) -> Figures {
+    pub(crate) fn finish(self, run: &Run) -> Figures {
         let outcome = run.outcome();
         let lost = outcome.producers.iter().map(|producer| &producer.lost_values[..]);
         self.end(run.now(), lost)

@@ -33,7 +33,7 @@ impl Subject<'_> {
     }
 
     /// Among how many partitions this producer divides its records, one of them the subject.
-    pub fn shares(&self, schedule: &Schedule, producer: u16) -> Option<u16> {
+    pub(crate) fn shares(&self, schedule: &Schedule, producer: u16) -> Option<u16> {
         let spec = &schedule.producers[usize::from(producer)];
         let topic = schedule.topic_specs().nth(usize::from(self.topic))?;
         let divides = spec.topic == self.topic && spec.partition.is_none() && topic.partitions > 1;

@@ -27,7 +27,7 @@ pub struct Case {
 pub struct CaseError(pub String);
 
 /// What is read of a case, or why it cannot be.
-pub type Result<T, E = CaseError> = std::result::Result<T, E>;
+pub(crate) type Result<T, E = CaseError> = std::result::Result<T, E>;
 
 impl fmt::Display for CaseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -283,7 +283,7 @@ pub enum StepAction {
 
 impl StepAction {
     /// The name of what an administrator asks for; `None` if the step is not an administrator's.
-    pub fn admin_call(&self) -> Option<&'static str> {
+    pub(crate) fn admin_call(&self) -> Option<&'static str> {
         match self {
             StepAction::AlterTopicConfig { .. } => Some("alter_topic_config"),
             StepAction::ElectLeader { .. } => Some("elect_leader"),

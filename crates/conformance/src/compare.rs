@@ -33,7 +33,7 @@ pub struct Difference {
 
 impl CaseVerdict {
     /// A case that cannot be read or played is a failure that says why.
-    pub fn unreadable(folder: &Path, error: &CaseError) -> CaseVerdict {
+    pub(crate) fn unreadable(folder: &Path, error: &CaseError) -> CaseVerdict {
         let id = folder.file_name().map_or("?".into(), |name| name.to_string_lossy().into_owned());
         let title = folder.display().to_string();
         let difference = Difference {
@@ -367,7 +367,7 @@ fn section(expected: &Value, name: &str) -> Option<Vec<Value>> {
     }
 }
 
-pub fn entries(list: &Value) -> &[Value] {
+pub(crate) fn entries(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 

@@ -27,7 +27,7 @@ struct Processed {
 }
 
 /// Adds the sections of a scenario with members, and shortens the others as the recorder does.
-pub fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &mut Value) {
+pub(crate) fn add_sections(run: &Run, plan: &CasePlan, scenario: &Scenario, sections: &mut Value) {
     let views: Vec<ClusterView> =
         plan.step_times.iter().filter_map(|at| run.view_at(*at)).collect();
     let processed = processed(run, plan, &views);
@@ -110,7 +110,7 @@ const ERRORS: [(&str, &str, &str); 5] = [
     ("kafka-go", "NotEnoughReplicasException", "kafka.Error"),
 ];
 
-pub fn name_errors_as_libraries_do(plan: &CasePlan, results: &mut Value) {
+pub(crate) fn name_errors_as_libraries_do(plan: &CasePlan, results: &mut Value) {
     for result in results.as_array_mut().into_iter().flatten() {
         let producer = plan.schedule.producers.iter().find(|it| result["producer"] == it.name);
         let library = producer.map(|it| it.config.client);
@@ -271,7 +271,7 @@ fn totals(run: &Run, (id, name): (GroupId, &str), processed: &[Processed]) -> Va
 
 /// What is compared of a recorded description of a group: what the cluster could say, and who has
 /// which partitions unless a rebalance is under way.
-pub fn comparable(recorded: &Value) -> Vec<(&'static str, Value)> {
+pub(crate) fn comparable(recorded: &Value) -> Vec<(&'static str, Value)> {
     let mut fields: Vec<(&str, Value)> = Vec::new();
     for key in ["step", "group", "coordinator", "committed", "processed"] {
         fields.extend(recorded.get(key).map(|value| (key, value.clone())));

@@ -25,7 +25,8 @@ mod zookeeper;
 
 pub use actual::{Actual, play, play_schedule};
 pub use case::{Case, CaseError};
-pub use compare::{CaseVerdict, Difference, compare};
+pub(crate) use compare::CaseVerdict;
+pub use compare::{Difference, compare};
 pub use outcome::Outcome;
 pub use report::side_by_side;
 
@@ -49,10 +50,10 @@ fn check_case(folder: &Path, case: &Case, seed: u64) -> CaseVerdict {
 /// Seeds that are tried where nobody asks for one. A recording of a few runs does not tell what was
 /// chance in them: the phase of a leader's ticks, or the order in which brokers that died in one
 /// moment are fenced (R6.5).
-pub const SEEDS: u64 = 8;
+pub(crate) const SEEDS: u64 = 8;
 
 /// As many are tried before a case counts as failed.
-pub const SEEDS_MAX: u64 = 32;
+const SEEDS_MAX: u64 = 32;
 
 /// Like [`check`] with the seeds from 1 to [`SEEDS`]; where none agrees, with those up to
 /// [`SEEDS_MAX`] until one does, unless `strict`.

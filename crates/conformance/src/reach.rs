@@ -8,13 +8,13 @@ use highwater_sim::Schedule;
 use std::collections::BTreeMap;
 
 /// The recorder's administrator: `default.api.timeout.ms`, `request.timeout.ms`.
-pub const ADMIN: (u64, u64) = (8_000, 4_000);
+const ADMIN: (u64, u64) = (8_000, 4_000);
 
 /// From a broker's registration to listeners that are open, found by who tries again and again.
 const OPENING: Micros = Micros::from_millis(900);
 
 /// The settings of the recorder's administrator.
-pub fn admin_config() -> AdminConfig {
+pub(crate) fn admin_config() -> AdminConfig {
     AdminConfig {
         default_api_timeout_ms: Micros::from_millis(ADMIN.0),
         request_timeout_ms: Micros::from_millis(ADMIN.1),
@@ -23,14 +23,14 @@ pub fn admin_config() -> AdminConfig {
 }
 
 #[derive(Clone, Debug)]
-pub struct Reachability {
+pub(crate) struct Reachability {
     /// Of each broker, from when on it can or cannot be reached.
     changes: BTreeMap<u16, Vec<(Time, bool)>>,
 }
 
 impl Reachability {
     /// Read off the steps. A registration is refused while the broker's last session lives.
-    pub fn new(scenario: &Scenario, at: &[Time], schedule: &Schedule) -> Reachability {
+    pub(crate) fn new(scenario: &Scenario, at: &[Time], schedule: &Schedule) -> Reachability {
         let session = schedule.controller_config.broker_session_timeout_ms;
         let of = |id: &u16| (*id, vec![(Time::ZERO, true)]);
         let mut changes: BTreeMap<u16, Vec<(Time, bool)>> =
@@ -56,7 +56,7 @@ impl Reachability {
     }
 
     /// When what is asked for at `at` gets through; `None` if it is given up before.
-    pub fn from(&self, at: Time) -> Option<Time> {
+    pub(crate) fn from(&self, at: Time) -> Option<Time> {
         let until = at + Micros::from_millis(ADMIN.0);
         let first = |changes: &Vec<(Time, bool)>| {
             let now = changes.iter().rfind(|change| change.0 <= at).is_some_and(|c| c.1);

@@ -13,7 +13,7 @@ use highwater_sim::{Fact, Run, TraceEvent};
 use serde_json::{Value, json};
 
 /// The class of Kafka's exception for an error code; `ok` for none.
-pub fn exception(error: ErrorCode) -> String {
+pub(crate) fn exception(error: ErrorCode) -> String {
     match error {
         ErrorCode::None => return "ok".into(),
         ErrorCode::RequestTimedOut => return "TimeoutException".into(),
@@ -32,7 +32,7 @@ pub fn exception(error: ErrorCode) -> String {
     format!("{}Exception", words.collect::<String>())
 }
 
-pub fn events(run: &Run, node: NodeId) -> impl Iterator<Item = (Time, Event)> {
+pub(crate) fn events(run: &Run, node: NodeId) -> impl Iterator<Item = (Time, Event)> {
     run.trace().facts.iter().filter_map(move |(_, fact): &(_, Fact)| match fact.event {
         TraceEvent::Node(event) if fact.node == node => Some((fact.time, event)),
         _ => None,
@@ -40,7 +40,7 @@ pub fn events(run: &Run, node: NodeId) -> impl Iterator<Item = (Time, Event)> {
 }
 
 /// The response to one produced record.
-pub struct RecordAnswer {
+pub(crate) struct RecordAnswer {
     pub value: u64,
     pub time: Time,
     pub error: ErrorCode,
@@ -66,7 +66,7 @@ impl RecordResult {
 
 /// The responses to the records of each `produce` step, as runs with the same result. They are
 /// grouped by producer, as in recordings.
-pub fn produce_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
+pub(crate) fn produce_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let mut results = Vec::new();
     for (index, ProducerSpec { name, config, .. }) in plan.schedule.producers.iter().enumerate() {
         let node = run.producer_node(index);
@@ -103,7 +103,7 @@ pub fn produce_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<V
     results
 }
 
-pub fn producer_answers(run: &Run, node: NodeId) -> Vec<RecordAnswer> {
+pub(crate) fn producer_answers(run: &Run, node: NodeId) -> Vec<RecordAnswer> {
     let mut given = Vec::new();
     for (time, event) in events(run, node) {
         let (partition, first, count, error) = match event {
@@ -149,7 +149,7 @@ fn offset_of(
 
 /// The name of a record's value: `<producer>-<seq>`, for a member's output `<producer>:<input>`, or
 /// a marker with its producer epoch.
-pub fn value_name(run: &Run, plan: &CasePlan, batch: &RecordBatch, offset: i64) -> String {
+pub(crate) fn value_name(run: &Run, plan: &CasePlan, batch: &RecordBatch, offset: i64) -> String {
     if let BatchKind::Marker(decision) = batch.kind {
         let word = if decision == Decision::Commit { "commit" } else { "abort" };
         return format!("<{word} {}>", batch.producer_epoch);
@@ -186,7 +186,7 @@ fn input_name(run: &Run, plan: &CasePlan, member: NodeId, mut skipped: u64) -> O
     None
 }
 
-pub fn consume_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
+pub(crate) fn consume_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let mut results = Vec::new();
     for (step, action) in scenario.steps.iter().enumerate() {
         let StepAction::Consume(reading) = &action.action else { continue };
@@ -246,7 +246,7 @@ fn readable(
 }
 
 /// The responses to each step's admin requests, in the order in which they were sent.
-pub fn admin_answers(run: &Run, plan: &CasePlan) -> Vec<(usize, Vec<String>)> {
+pub(crate) fn admin_answers(run: &Run, plan: &CasePlan) -> Vec<(usize, Vec<String>)> {
     let mut answers = events(run, run.admin_node()).filter_map(|(_, event)| match event {
         Event::AdminAnswered { error } => Some(exception(error)),
         _ => None,
@@ -261,7 +261,7 @@ pub fn admin_answers(run: &Run, plan: &CasePlan) -> Vec<(usize, Vec<String>)> {
     steps.into_iter().zip(calls.into_iter().map(answers_to)).collect()
 }
 
-pub fn admin_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
+pub(crate) fn admin_results(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let mut answers = admin_answers(run, plan);
     answers.sort_by_key(|(step, _)| *step);
     let result = |(step, answers): (usize, Vec<String>)| {

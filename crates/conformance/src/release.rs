@@ -12,7 +12,7 @@ impl Case {
 
 /// The scenario without the settings that its release doesn't have. Kafka's nodes and clients
 /// ignore those, so one scenario can be recorded on many releases.
-pub fn scenario(case: &Case) -> Scenario {
+pub(crate) fn scenario(case: &Case) -> Scenario {
     let mut scenario = case.scenario.clone();
     // An unknown release is refused with its line of the script.
     let Some(Ok(release)) = case.kafka_version().map(generation::find) else { return scenario };

@@ -15,21 +15,21 @@ const ZOOKEEPER: u16 = 100;
 
 /// A case's schedule, with the times of its steps and admin calls.
 #[derive(Clone, Debug)]
-pub struct CasePlan {
+pub(crate) struct CasePlan {
     pub schedule: Schedule,
     pub step_times: Vec<Time>,
     pub admin_calls: Vec<AdminCall>,
 }
 
 #[derive(Clone, Debug)]
-pub struct AdminCall {
+pub(crate) struct AdminCall {
     pub step: usize,
     pub at: Time,
     pub outcome: Sent,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Sent {
+pub(crate) enum Sent {
     /// This many requests are sent, and each gets its own response.
     Requests(usize),
     /// The client refuses with this exception before anything is sent, or finds nobody to send to.
@@ -40,7 +40,7 @@ pub enum Sent {
 type Doing = (Option<usize>, TimedAction);
 
 impl CasePlan {
-    pub fn new(case: &Case, seed: u64) -> Result<CasePlan> {
+    pub(crate) fn new(case: &Case, seed: u64) -> Result<CasePlan> {
         let scenario = &release::scenario(case);
         if let Some(broker) = scenario.recorder.start_later.first() {
             let text = "is started by a step; in the model all are there from the start";

@@ -9,10 +9,14 @@ use highwater_scenario::diagnostic::{Diagnostic, Lang, Problem};
 use serde_json::{Map, Value, json};
 
 /// A line, and the step that it is for.
-pub type Line = (Option<usize>, String);
+pub(crate) type Line = (Option<usize>, String);
 
 /// The script of a scenario whose steps happen at `times`.
-pub fn lines(release: Option<&str>, scenario: &Scenario, times: &[Time]) -> Result<Vec<Line>> {
+pub(crate) fn lines(
+    release: Option<&str>,
+    scenario: &Scenario,
+    times: &[Time],
+) -> Result<Vec<Line>> {
     let release = release.map(|release| format!("kafka {release}"));
     let mut lines: Vec<Line> =
         release.into_iter().chain(head(scenario, times)?).map(|line| (None, line)).collect();
@@ -161,7 +165,7 @@ fn members(scenario: &Scenario, times: &[Time]) -> impl Iterator<Item = String> 
 }
 
 /// The simulator's consumers read one partition each: the name of the one that reads for a step.
-pub fn reader(Consume { consumer, topic, partition, .. }: &Consume) -> String {
+pub(crate) fn reader(Consume { consumer, topic, partition, .. }: &Consume) -> String {
     format!("{consumer}-{topic}-{partition}")
 }
 
@@ -268,7 +272,7 @@ fn words(scenario: &Scenario, action: &StepAction) -> Result<Option<String>, Str
 }
 
 /// Why a line cannot be played, if a diagnostic says so.
-pub fn refusal((step, line): &Line, diagnostic: &Diagnostic) -> Option<CaseError> {
+pub(crate) fn refusal((step, line): &Line, diagnostic: &Diagnostic) -> Option<CaseError> {
     let decides_nothing = match &diagnostic.problem {
         Problem::IgnoredKey { key }
         | Problem::KeySince { key, .. }
@@ -282,7 +286,7 @@ pub fn refusal((step, line): &Line, diagnostic: &Diagnostic) -> Option<CaseError
 
 /// The same for each line with one of the settings that a diagnostic calls harmless. They don't
 /// change a verdict, but some change details that a recording has.
-pub fn refusal_of_harmless(lines: &[Line], diagnostic: &Diagnostic) -> Option<CaseError> {
+pub(crate) fn refusal_of_harmless(lines: &[Line], diagnostic: &Diagnostic) -> Option<CaseError> {
     let Problem::HarmlessKeys { keys } = &diagnostic.problem else { return None };
     keys.split(", ").map(|key| key.trim_matches('`')).find_map(|key| {
         let problem = Problem::IgnoredKey { key: key.to_owned() };

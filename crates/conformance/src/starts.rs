@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use std::ops::Range;
 
 /// For each restart, the stages until the same broker's next one.
-pub fn stages(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
+pub(crate) fn stages(run: &Run, plan: &CasePlan, scenario: &Scenario) -> Vec<Value> {
     let restarted = |step: &Step| match step.action {
         StepAction::Restart { node } => scenario.cluster.brokers.contains(&node).then_some(node),
         _ => None,

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 /// What holds of all records that were sent. As in recordings, what is said of "the log" is said of
 /// the longest of all, the first in the list if there are several.
-pub fn facts(run: &Run, plan: &CasePlan, logs: &[Value]) -> Value {
+pub(crate) fn facts(run: &Run, plan: &CasePlan, logs: &[Value]) -> Value {
     let mut errors = BTreeSet::new();
     let mut acked = Vec::new();
     let mut sent = 0;

@@ -7,13 +7,18 @@ use highwater_scenario::Names;
 use highwater_sim::Run;
 use serde_json::{Value, json};
 
-pub fn is_key(key: &str) -> bool {
+pub(crate) fn is_key(key: &str) -> bool {
     key.contains(".replication.throttled.")
 }
 
 /// The record for a setting that was made at `time`. Kafka writes none for a topic's setting that
 /// keeps its value.
-pub fn record(run: &Run, time: Time, resource: ConfigResource, key: ConfigKey) -> Option<Value> {
+pub(crate) fn record(
+    run: &Run,
+    time: Time,
+    resource: ConfigResource,
+    key: ConfigKey,
+) -> Option<Value> {
     let value_at = |time| {
         let view = run.view_at(time)?;
         let rows = view.metadata.configs.iter().filter(|row| (row.0, row.1) == (resource, key));

@@ -8,13 +8,13 @@ use highwater_sim::schedule::{Schedule, TimedStart};
 use serde_json::Value;
 
 /// Time 0 of a recording: connections are open and everyone has fetched.
-pub const ORIGIN: Time = Time(3_000_000);
+pub(crate) const ORIGIN: Time = Time(3_000_000);
 
 /// From the start of a process to its registration, where the recording doesn't tell.
-pub const STARTUP: Micros = Micros::from_millis(2_600);
+pub(crate) const STARTUP: Micros = Micros::from_millis(2_600);
 
 /// A list of times of the run that `expected.json` shows, if it has `count` of them.
-pub fn recorded<'a>(case: &'a Case, list: &str, count: usize) -> Option<&'a [Value]> {
+pub(crate) fn recorded<'a>(case: &'a Case, list: &str, count: usize) -> Option<&'a [Value]> {
     let run = &case.expected["recorded_run"];
     let timing = entries(&case.expected["timing"]);
     let this = timing.iter().find(|timing| !run.is_null() && timing["run"] == *run);
@@ -24,7 +24,7 @@ pub fn recorded<'a>(case: &'a Case, list: &str, count: usize) -> Option<&'a [Val
 
 /// When each step was carried out, or else when it was planned. Steps of the same millisecond
 /// follow each other by one, so that there is a state between them to look at.
-pub fn step_times(case: &Case) -> Vec<Time> {
+pub(crate) fn step_times(case: &Case) -> Vec<Time> {
     let steps = &case.scenario.steps;
     let played = recorded(case, "step_ms", steps.len());
     let mut times: Vec<Time> = Vec::new();
@@ -40,7 +40,7 @@ pub fn step_times(case: &Case) -> Vec<Time> {
 ///
 /// A registration just after the end of the broker's last session may have waited for it (R6.6).
 /// That wait is the model's to reproduce, so such a start takes [`STARTUP`] at most.
-pub fn starts(case: &Case, times: &[Time], schedule: &Schedule) -> Vec<TimedStart> {
+pub(crate) fn starts(case: &Case, times: &[Time], schedule: &Schedule) -> Vec<TimedStart> {
     let mut starts = Vec::new();
     for broker in &schedule.brokers {
         let session = schedule.controller_config.broker_session_timeout_ms;

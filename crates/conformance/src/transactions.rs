@@ -12,7 +12,7 @@ use highwater_sim::Run;
 use serde_json::{Value, json};
 
 /// Adds the sections of a scenario with transactions. A recording has no coordinator's log.
-pub fn add_sections(run: &Run, plan: &CasePlan, case: &Case, sections: &mut Value) {
+pub(crate) fn add_sections(run: &Run, plan: &CasePlan, case: &Case, sections: &mut Value) {
     let mut results: Vec<Value> =
         (0..plan.schedule.producers.len()).flat_map(|it| results(run, plan, case, it)).collect();
     results.sort_by_key(|result| result["step"].as_u64());

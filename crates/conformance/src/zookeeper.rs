@@ -11,7 +11,7 @@ const NAMES_MOVES: Version = (2, 4, 0);
 
 /// The log has no causes. The lists of replicas are those of the topic's node, which Kafka writes
 /// only after the states that complete a reassignment (R7.12).
-pub fn show_as_logged(case: &Case, events: &mut [Value]) {
+pub(crate) fn show_as_logged(case: &Case, events: &mut [Value]) {
     let release = case.kafka_version().and_then(|version| generation::find(version).ok());
     let names_moves = release.is_none_or(|release| release.version() >= NAMES_MOVES);
     // By partition, the change that began its current reassignment.

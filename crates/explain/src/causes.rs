@@ -205,11 +205,11 @@ async fn chance_in(runner: &mut Runner, harm: &Harm, trials: &[Trial]) -> Option
 
 impl Causes {
     /// Finds them without pauses.
-    pub fn of(plan: Option<&Plan>, run: &Run) -> Causes {
+    pub(crate) fn of(plan: Option<&Plan>, run: &Run) -> Causes {
         at_once(Inquiry::new(plan, run, &Assessment::of(run, &run.ledger())).causes())
     }
 
-    pub fn cause(&self, kind: Kind) -> Option<&Cause> {
+    pub(crate) fn cause(&self, kind: Kind) -> Option<&Cause> {
         self.found.causes.iter().find(|cause| cause.kind == kind)
     }
 

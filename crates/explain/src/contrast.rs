@@ -6,7 +6,8 @@ mod lines;
 mod parting;
 mod tally;
 
-pub use tally::{Measure, Summary, Tally};
+pub(crate) use tally::Tally;
+pub use tally::{Measure, Summary};
 
 use crate::causes::Kind;
 use crate::message::figures::{count, short_instant};

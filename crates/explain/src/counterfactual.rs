@@ -28,10 +28,13 @@ mod upgrade;
 mod writer;
 
 pub use advisor::{Advisor, Work};
-pub use change::{Burden, Change, Owner};
-pub use figures::{Figures, GroupFigures, PartitionFigures, ProducerFigures};
+pub(crate) use change::Burden;
+pub use change::{Change, Owner};
+pub use figures::Figures;
+pub(crate) use figures::{GroupFigures, ProducerFigures};
 pub use harm_kind::HarmKind;
-pub use price::{GroupPrice, Price};
+pub(crate) use price::GroupPrice;
+pub use price::Price;
 pub use writer::AdviceWriter;
 pub use {
     measures::Measure,

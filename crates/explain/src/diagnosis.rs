@@ -11,14 +11,16 @@ mod rule;
 mod transitions;
 mod waits;
 
-pub use absorption::{Absorber, Absorption};
-pub use normal::{Normal, NormalWait};
-pub use obstacles::{ClientPhase, Obstacle, Role};
+pub(crate) use absorption::{Absorber, Absorption};
+pub use normal::Normal;
+pub(crate) use normal::NormalWait;
+pub(crate) use obstacles::ClientPhase;
+pub use obstacles::{Obstacle, Role};
 pub use phases::{Holdup, OutagePhase};
-pub use records::Evidence;
+pub(crate) use records::Evidence;
 pub use remedies::Remedy;
 pub use rule::Rule;
-pub use transitions::{Transition, TransitionKind};
+pub(crate) use transitions::{Transition, TransitionKind};
 pub use waits::{End, WaitCause};
 
 pub(crate) use normal::default_of;
@@ -97,7 +99,7 @@ pub struct ScriptEvent {
 }
 
 impl Diagnosis {
-    pub fn harm(&self, kind: Kind) -> Option<&DiagnosedHarm> {
+    pub(crate) fn harm(&self, kind: Kind) -> Option<&DiagnosedHarm> {
         self.harms.iter().find(|harm| harm.kind == kind)
     }
 
@@ -109,7 +111,7 @@ impl Diagnosis {
     }
 
     /// The first harm of line one.
-    pub fn first_kind(&self) -> Option<Kind> {
+    pub(crate) fn first_kind(&self) -> Option<Kind> {
         self.assessment.first_kind()
     }
 
@@ -140,7 +142,7 @@ impl RootCause {
         }
     }
 
-    pub fn because(&self) -> Option<&Because> {
+    pub(crate) fn because(&self) -> Option<&Because> {
         self.reason.as_ref().map(|reason| &reason.because)
     }
 

@@ -8,7 +8,7 @@
 //! - `families` has the words and the remedies of each harm and rule.
 //! - `why` explains single events, and gathers the evidence for the diagnosis.
 
-pub mod assessment;
+mod assessment;
 pub mod causes;
 pub mod contrast;
 pub mod counterfactual;
@@ -22,7 +22,7 @@ pub mod rolling;
 pub mod sweep;
 pub mod synopsis;
 pub mod tour;
-pub mod unfinished;
+mod unfinished;
 pub mod verdict;
 mod weaker;
 pub mod why;

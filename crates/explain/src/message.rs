@@ -1,11 +1,11 @@
 //! What the model tells people, in every language, from one place.
 
-pub mod actions;
+pub(crate) mod actions;
 mod changes;
 pub mod errors;
 pub mod facts;
 pub mod figures;
-pub mod gist;
+pub(crate) mod gist;
 pub mod groups;
 pub mod headline;
 mod last_state;

@@ -88,7 +88,7 @@ impl<'a> Verdict<'a> {
     }
 
     /// What a reader must know besides the story.
-    pub fn remarks(&self) -> Vec<Remark> {
+    fn remarks(&self) -> Vec<Remark> {
         let story = self.story();
         let mut all = remarks(&self.why, &self.assessment, &self.sentences);
         all.retain(|remark| story.further.iter().all(|own| own.harm != remark.text));

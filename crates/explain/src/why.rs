@@ -36,7 +36,8 @@ mod transactions;
 mod truncation;
 mod worst;
 
-pub use explanation::{Because, Eligibility, Explanation, JoinRule, Reason, Unclean};
+pub(crate) use explanation::JoinRule;
+pub use explanation::{Because, Eligibility, Explanation, Reason, Unclean};
 pub use fates::Group;
 pub use fault::{Fault, FaultKind};
 pub use gist::{Gist, Point, Slow};
@@ -49,13 +50,10 @@ pub use transactions::InTransaction;
 pub(crate) use config_changes::ConfigChanges;
 pub(crate) use explanation::each_once;
 pub(crate) use fault::Faults;
+pub use lives::{Stage, StageKind};
 pub(crate) use look::Change;
 pub(crate) use loss::both;
-pub use {
-    bugs::Bug,
-    lives::{Stage, StageKind},
-    phases::ToldPhase,
-};
+pub(crate) use {bugs::Bug, phases::ToldPhase};
 
 use crate::Assessment;
 use crate::causes::Causes;

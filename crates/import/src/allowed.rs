@@ -4,12 +4,12 @@
 //! address can pass, under whatever name it is written.
 
 use highwater_scenario::ast::Value;
-pub use highwater_scenario::is_legal_topic;
+pub(crate) use highwater_scenario::is_legal_topic;
 use highwater_scenario::keys::{self, Kind, Levels};
 
 /// Where a setting stands.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Level {
+pub(crate) enum Level {
     Server,
     Topic,
     Producer,
@@ -18,10 +18,10 @@ pub enum Level {
 
 /// Settings whose value is a name that the user chose. `complete::labels` hides those that could
 /// be a host's.
-pub const LABELS: [&str; 4] = ["broker.rack", "client.rack", "group.id", "transactional.id"];
+pub(crate) const LABELS: [&str; 4] = ["broker.rack", "client.rack", "group.id", "transactional.id"];
 
 /// A drill and a real program need it, and a script's own clients don't.
-pub const AUTO_CREATE: &str = "auto.create.topics.enable";
+pub(crate) const AUTO_CREATE: &str = "auto.create.topics.enable";
 
 const NUMBER: Kind = Kind::Count { min: 0, max: i64::MAX as u64 };
 const NEVER: &str = "9223372036854775807";
@@ -51,14 +51,14 @@ const UNSIMULATED: &[(&str, Level, Kind, &[&str])] = &[
 ];
 
 #[derive(Clone, Copy)]
-pub struct Allowed {
+pub(crate) struct Allowed {
     pub name: &'static str,
     kind: Kind,
     pub harmless: &'static [&'static str],
 }
 
 impl Level {
-    pub fn levels(self) -> Levels {
+    pub(crate) fn levels(self) -> Levels {
         match self {
             Level::Server => Levels::BROKER.and(Levels::CONTROLLER),
             Level::Topic => Levels::TOPIC,
@@ -67,7 +67,7 @@ impl Level {
         }
     }
 
-    pub fn allowed(self) -> impl Iterator<Item = Allowed> {
+    fn allowed(self) -> impl Iterator<Item = Allowed> {
         let is_free = |kind| matches!(kind, Kind::Text | Kind::Names { .. });
         let simulated = keys::at_level(self.levels())
             .filter(move |key| !key.own && (!is_free(key.kind) || LABELS.contains(&key.name)))
@@ -80,14 +80,14 @@ impl Level {
         simulated.chain(others.map(|&(name, _, kind, harmless)| Allowed { name, kind, harmless }))
     }
 
-    pub fn find(self, name: &str) -> Option<Allowed> {
+    pub(crate) fn find(self, name: &str) -> Option<Allowed> {
         self.allowed().find(|allowed| allowed.name == name)
     }
 }
 
 impl Allowed {
     /// The value as a script writes it, if Kafka takes it.
-    pub fn value(&self, written: &str) -> Option<String> {
+    pub(crate) fn value(&self, written: &str) -> Option<String> {
         let value = match self.kind {
             Kind::Text => written.to_owned(),
             Kind::Bool | Kind::Acks => written.to_ascii_lowercase(),
@@ -105,6 +105,6 @@ impl Allowed {
 }
 
 /// A node's id: Kafka's have 32 bits and a sign.
-pub fn node_id(written: &str) -> Option<u32> {
+pub(crate) fn node_id(written: &str) -> Option<u32> {
     written.trim().parse::<i32>().ok()?.try_into().ok()
 }

@@ -6,7 +6,7 @@ mod nodes;
 mod part;
 mod topics;
 
-pub use part::Servers;
+pub(crate) use part::Servers;
 
 use crate::note::Problem;
 use crate::reader::Reader;
@@ -17,7 +17,7 @@ use highwater_scenario::keys;
 
 const JAVA: Origin = Origin::Default("Java");
 
-pub fn complete(mut reader: Reader, chosen: Option<Generation>) -> Setup {
+pub(crate) fn complete(mut reader: Reader, chosen: Option<Generation>) -> Setup {
     topics::place_partitions(&mut reader);
     let moves = topics::take_assignments(&mut reader);
     let kafka = release::choose(chosen, &mut reader);

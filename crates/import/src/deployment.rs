@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 const MORE_REPLICAS: &str = "more replicas";
 const FEWER_REPLICAS: &str = "fewer replicas";
 
-pub const OF_NODES: &[&str] = &[
+pub(crate) const OF_NODES: &[&str] = &[
     "default.replication.factor",
     "offsets.topic.replication.factor",
     "transaction.state.log.replication.factor",
@@ -62,7 +62,7 @@ const SAFE: &[(Tool, &[&str])] = &[
 
 /// What puts the settings of a node or a topic into effect. Those that can do most harm come first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Tool {
+pub(crate) enum Tool {
     /// Any that replaces containers, if the files don't show their data on a persistent volume.
     WithoutVolume,
     /// Amazon MSK, if the cluster stays on one revision of its configuration: an edit adds one.
@@ -92,7 +92,7 @@ pub enum Tool {
 
 /// How some settings reach the cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Deployment {
+pub(crate) struct Deployment {
     pub tools: BTreeSet<Tool>,
     /// A hash of the definition of each container that must not be replaced.
     pub fragile: Vec<u64>,
@@ -100,7 +100,7 @@ pub struct Deployment {
 
 /// What a change can do that no patch makes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Risk {
+pub(crate) enum Risk {
     Of(Tool),
     /// `acks=all` may stop the writes to an existing topic.
     Acks,
@@ -108,7 +108,7 @@ pub enum Risk {
     Weaker,
 }
 
-pub fn replicas(old: usize, new: usize) -> &'static str {
+pub(crate) fn replicas(old: usize, new: usize) -> &'static str {
     if new > old { MORE_REPLICAS } else { FEWER_REPLICAS }
 }
 
@@ -118,7 +118,7 @@ fn pin(revision: Option<u32>) -> String {
 
 impl Tool {
     /// The words of the files that let the cluster differ from them.
-    pub fn hold(self) -> Option<String> {
+    pub(crate) fn hold(self) -> Option<String> {
         match self {
             Tool::PinnedRevision(number) => Some(pin(number)),
             Tool::Held(name) => Some(name.to_owned()),
@@ -127,7 +127,7 @@ impl Tool {
     }
 
     /// What a pass takes for granted, if this tool lets the cluster differ from the files.
-    pub fn assumption(self, t: &DrillTexts) -> Option<String> {
+    pub(crate) fn assumption(self, t: &DrillTexts) -> Option<String> {
         match self {
             Tool::PinnedRevision(number) => Some(t.assumes_revision(&pin(number))),
             Tool::Held(name) => Some(t.assumes_applied(name)),
@@ -138,14 +138,14 @@ impl Tool {
 
 impl Deployment {
     /// `None` if the list has this edit for each of the tools.
-    pub fn risk(&self, setting: &str) -> Option<Risk> {
+    pub(crate) fn risk(&self, setting: &str) -> Option<Risk> {
         let is_listed = |tool| SAFE.iter().any(|(own, all)| *own == tool && all.contains(&setting));
         let unlisted = self.tools.iter().copied().find(|tool| !is_listed(*tool));
         unlisted.or(self.tools.is_empty().then_some(Tool::Unknown)).map(Risk::Of)
     }
 
     /// Whether a tool compares an existing topic's replicas with those in the file.
-    pub fn manages_replicas(&self) -> bool {
+    pub(crate) fn manages_replicas(&self) -> bool {
         use Tool::{MskTopic, ReassigningTopic, StrimziTopic, TerraformTopic};
         let managers = [MskTopic, TerraformTopic, ReassigningTopic, StrimziTopic];
         managers.iter().any(|tool| self.tools.contains(tool))
@@ -154,7 +154,7 @@ impl Deployment {
 
 impl Risk {
     /// The message of a change, with this risk before it.
-    pub fn before(self, change: &str, t: &DrillTexts) -> String {
+    pub(crate) fn before(self, change: &str, t: &DrillTexts) -> String {
         match self {
             Risk::Of(Tool::WithoutVolume) => t.risk_volume(change),
             Risk::Of(Tool::MskTopic) => t.risk_msk_topic(change),

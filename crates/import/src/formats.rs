@@ -6,8 +6,8 @@ mod commands;
 mod compose;
 mod connect;
 mod containers;
-pub mod deciding;
-pub mod ensemble;
+pub(crate) mod deciding;
+pub(crate) mod ensemble;
 mod groups;
 mod helm;
 mod image;
@@ -16,20 +16,20 @@ mod listeners;
 mod listing;
 mod log;
 mod msk;
-pub mod others;
+pub(crate) mod others;
 mod programs;
 mod properties;
 mod quarkus;
 mod reassignment;
 mod script;
-pub mod server;
+pub(crate) mod server;
 mod spring;
 mod strimzi;
 mod terraform;
 
-pub use connect::DEBEZIUM;
-pub use helm::{is_values_file, value_until_23};
-pub use quarkus::SMALLRYE;
+pub(crate) use connect::DEBEZIUM;
+pub(crate) use helm::{is_values_file, value_until_23};
+pub(crate) use quarkus::SMALLRYE;
 
 use crate::note::Problem;
 use crate::reader::Reader;
@@ -62,7 +62,7 @@ struct Pending {
 
 /// What a file is by itself, and how it may belong to others.
 #[derive(Default)]
-pub struct Outline {
+pub(crate) struct Outline {
     pub format: Option<Format>,
     /// The paths of the files and the modules that it names.
     pub references: Vec<String>,
@@ -76,7 +76,7 @@ pub struct Outline {
     pub kafkas: Vec<String>,
 }
 
-pub fn outline(input: &Input) -> Outline {
+pub(crate) fn outline(input: &Input) -> Outline {
     let (mut reader, mut pending) = (Reader::default(), Pending::default());
     reader.files = vec![File { name: input.name.to_owned(), format: None }];
     let format = recognise(input, Place { file: 0, line: 1 }, &mut reader, &mut pending).ok();
@@ -98,7 +98,7 @@ pub fn outline(input: &Input) -> Outline {
 }
 
 /// The format of a file that counts only by what another does with it, if one mounts it.
-pub fn as_mounted(input: &Input) -> Option<Format> {
+pub(crate) fn as_mounted(input: &Input) -> Option<Format> {
     match input.name.ends_with(".sh") {
         true => Some(Format::Commands),
         false => server::is_file(".properties", input.text).then_some(Format::Properties),
@@ -106,12 +106,12 @@ pub fn as_mounted(input: &Input) -> Option<Format> {
 }
 
 /// Whether Spring or Quarkus loads a file, by its name.
-pub fn is_application(name: &str) -> bool {
+pub(crate) fn is_application(name: &str) -> bool {
     paths::base(name).starts_with("application")
         && [".properties", ".yml", ".yaml"].iter().any(|it| name.ends_with(it))
 }
 
-pub fn read(inputs: &[Input], reader: &mut Reader) {
+pub(crate) fn read(inputs: &[Input], reader: &mut Reader) {
     let file = |input: &Input| File { name: input.name.to_owned(), format: None };
     reader.files = inputs.iter().map(file).collect();
     let mut pending = Pending::default();

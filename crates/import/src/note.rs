@@ -157,7 +157,7 @@ impl Note {
     }
 
     /// Whether a drill says this itself, as a finding or as something that it doesn't judge.
-    pub fn is_in_drill(&self) -> bool {
+    pub(crate) fn is_in_drill(&self) -> bool {
         use Problem::{Groups, NoCoordinator, OneZooKeeper, TooFewBrokers};
         matches!(self.problem, NoCoordinator { .. } | TooFewBrokers { .. } | Groups | OneZooKeeper)
             || matches!(self.problem, Problem::UnknownVoters { .. } | Problem::OutsideVolume)

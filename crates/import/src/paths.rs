@@ -3,12 +3,12 @@
 const SEPARATORS: [char; 2] = ['/', '\\'];
 
 /// The name without its folder.
-pub fn base(path: &str) -> &str {
+pub(crate) fn base(path: &str) -> &str {
     path.rsplit(SEPARATORS).next().unwrap_or(path)
 }
 
 /// The same path with `/`, without `.`, and with as few `..` as possible.
-pub fn normal(path: &str) -> String {
+pub(crate) fn normal(path: &str) -> String {
     let mut parts: Vec<&str> = Vec::new();
     for part in path.split(SEPARATORS).filter(|part| !["", "."].contains(part)) {
         match parts.last() {
@@ -21,12 +21,12 @@ pub fn normal(path: &str) -> String {
 }
 
 /// Empty for the working folder.
-pub fn folder(path: &str) -> String {
+pub(crate) fn folder(path: &str) -> String {
     normal(&path[..path.len() - base(path).len()])
 }
 
 /// The path that a file means when it names another.
-pub fn beside(file: &str, named: &str) -> String {
+pub(crate) fn beside(file: &str, named: &str) -> String {
     match named.starts_with(SEPARATORS) {
         true => normal(named),
         false => normal(&format!("{}{named}", &file[..file.len() - base(file).len()])),
@@ -34,13 +34,13 @@ pub fn beside(file: &str, named: &str) -> String {
 }
 
 /// How many folders two normal paths share at their start.
-pub fn shared_depth(one: &str, other: &str) -> usize {
+pub(crate) fn shared_depth(one: &str, other: &str) -> usize {
     let parts = one.split('/').zip(other.split('/'));
     parts.take_while(|(one, other)| one == other).filter(|(one, _)| !one.is_empty()).count()
 }
 
 /// Whether a normal path is a folder itself, or below it.
-pub fn is_within(path: &str, folder: &str) -> bool {
+pub(crate) fn is_within(path: &str, folder: &str) -> bool {
     let rest = path.strip_prefix(folder);
     folder.is_empty() || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }

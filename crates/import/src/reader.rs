@@ -16,14 +16,14 @@ const NOTES_OF_FILE_MAX: usize = 30;
 /// A file with more unknown names than this isn't a configuration with a few slips.
 const SPELLING_CHECKS_MAX: usize = 2_000;
 /// The most nodes that one number in a file can ask for.
-pub const NODES_MAX: u32 = 1_000;
+pub(crate) const NODES_MAX: u32 = 1_000;
 
 /// Writes Kafka's name of a setting as the file would.
-pub type Spell<'a> = &'a dyn Fn(&str) -> String;
+pub(crate) type Spell<'a> = &'a dyn Fn(&str) -> String;
 
 /// Which of several setups in the same files is read.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub struct Choice {
+pub(crate) struct Choice {
     /// Compose's profile, besides those that are always on.
     pub profile: Option<String>,
     /// An index into [`Reader::clusters`]. With `None`, it is the first, and the others are noted.
@@ -33,7 +33,7 @@ pub struct Choice {
 }
 
 #[derive(Default)]
-pub struct Reader {
+pub(crate) struct Reader {
     pub choice: Choice,
     pub shared: Shared,
     /// The names of the clusters that the files describe, and Compose's profiles with nodes.
@@ -90,7 +90,7 @@ pub struct Reader {
 }
 
 impl Reader {
-    pub fn note(&mut self, place: impl Into<Option<Place>>, problem: Problem) {
+    pub(crate) fn note(&mut self, place: impl Into<Option<Place>>, problem: Problem) {
         let note = Note { place: place.into(), problem };
         // Each service of a file would repeat these.
         let is_general = matches!(note.problem, Problem::UnknownImage | Problem::NeedsFile { .. });
@@ -123,19 +123,19 @@ impl Reader {
     }
 
     /// Takes back the notes that turned out to be wrong.
-    pub fn forget(&mut self, is_wrong: impl Fn(&Problem) -> bool) {
+    pub(crate) fn forget(&mut self, is_wrong: impl Fn(&Problem) -> bool) {
         self.notes.retain(|note| !is_wrong(&note.problem));
     }
 
     /// Notes that ZooKeeper has fewer than three servers, if the nodes use it.
-    pub fn note_zookeeper(&mut self, place: Place) {
+    pub(crate) fn note_zookeeper(&mut self, place: Place) {
         if self.metadata.is_some_and(|metadata| metadata.value == Metadata::ZooKeeper) {
             self.note(place, Problem::OneZooKeeper);
         }
     }
 
     /// Adds a cluster to those of the files, and says whether it is the one to read.
-    pub fn is_chosen(&mut self, name: &str, place: Place) -> bool {
+    pub(crate) fn is_chosen(&mut self, name: &str, place: Place) -> bool {
         let is_chosen = self.clusters.len() == self.choice.cluster.unwrap_or(0);
         self.clusters.push((name.to_owned(), place));
         if !is_chosen {
@@ -145,31 +145,31 @@ impl Reader {
     }
 
     /// Notes a part of another cluster, unless that is read separately.
-    pub fn leave_out(&mut self, place: Place) {
+    pub(crate) fn leave_out(&mut self, place: Place) {
         if self.choice.cluster.is_none() {
             self.note(place, Problem::OtherCluster);
         }
     }
 
     /// Notes that nothing of a file is read.
-    pub fn refuse(&mut self, file: usize, problem: Problem) {
+    pub(crate) fn refuse(&mut self, file: usize, problem: Problem) {
         self.files[file].format = None;
         self.note(Place { file, line: 0 }, problem);
     }
 
-    pub fn has_skipped_lines(&self, format: Format) -> bool {
+    pub(crate) fn has_skipped_lines(&self, format: Format) -> bool {
         self.damaged.iter().any(|file| self.files[*file].format == Some(format))
     }
 
     /// Whether a node that wasn't read doesn't exist. It could be in a line that was skipped, or
     /// in a file that the others name.
-    pub fn knows_all_nodes(&self) -> bool {
+    pub(crate) fn knows_all_nodes(&self) -> bool {
         let needs_file = |note: &Note| matches!(note.problem, Problem::NeedsFile { .. });
         self.has_all_nodes && !self.has_unread_nodes() && !self.notes.iter().any(needs_file)
     }
 
     /// Whether a note says already that the nodes aren't known.
-    pub fn has_unread_nodes(&self) -> bool {
+    pub(crate) fn has_unread_nodes(&self) -> bool {
         use Format::{Compose, HelmValues, Kubernetes, Msk, Strimzi};
         let with_nodes = [Compose, Strimzi, HelmValues, Msk, Kubernetes];
         with_nodes.into_iter().any(|format| self.has_skipped_lines(format))
@@ -179,17 +179,17 @@ impl Reader {
             })
     }
 
-    pub fn has_note(&self, is: impl Fn(&Note) -> bool) -> bool {
+    pub(crate) fn has_note(&self, is: impl Fn(&Note) -> bool) -> bool {
         self.notes.iter().any(is)
     }
 
     /// Whether a note says that the files show only a part of a cluster.
-    pub fn is_part(&self) -> bool {
+    pub(crate) fn is_part(&self) -> bool {
         self.has_note(|note| matches!(note.problem, Problem::PartOfCluster { .. }))
     }
 
     /// Whether a note says that there may be nodes which weren't read.
-    pub fn may_have_nodes(&self) -> bool {
+    pub(crate) fn may_have_nodes(&self) -> bool {
         let is_open = |note: &Note| match &note.problem {
             Problem::UnknownImage => true,
             Problem::NotFollowed { name } => name == "command",
@@ -200,7 +200,7 @@ impl Reader {
         self.notes.iter().any(is_open)
     }
 
-    pub fn take_notes(&mut self) -> Vec<Note> {
+    pub(crate) fn take_notes(&mut self) -> Vec<Note> {
         let mut notes = std::mem::take(&mut self.notes);
         // With one node, no value is safer than another.
         notes.retain(|it| self.nodes.len() != 1 || !matches!(it.problem, Problem::Unsafe { .. }));
@@ -215,7 +215,7 @@ impl Reader {
     }
 
     /// The allowed settings among `entries`. Bad values and misspelt names are noted.
-    pub fn settings(&mut self, level: Level, entries: &[Entry], spell: Spell) -> Settings {
+    pub(crate) fn settings(&mut self, level: Level, entries: &[Entry], spell: Spell) -> Settings {
         let mut settings = Settings::default();
         for entry in entries {
             let Some(allowed) = level.find(&entry.key) else {
@@ -256,7 +256,7 @@ impl Reader {
         }
     }
 
-    pub fn take(&mut self, entry: &Entry, kind: Option<deciding::Kind>) {
+    fn take(&mut self, entry: &Entry, kind: Option<deciding::Kind>) {
         for key in entry.places().filter_map(|place| Some((place, kind?))) {
             self.taken.entry(key).or_default().push(entry.value.clone());
         }
@@ -264,7 +264,7 @@ impl Reader {
 
     /// A reader ends with this, on the entries that count after all overrides. One that can do harm
     /// and didn't become part of the setup is noted, also inside a longer text.
-    pub fn account_for(&mut self, entries: &[Entry]) {
+    pub(crate) fn account_for(&mut self, entries: &[Entry]) {
         let inner: Vec<Entry> =
             entries.iter().flat_map(|it| deciding::find(&it.value, it.place)).collect();
         for entry in entries.iter().chain(&inner).filter(|it| deciding::is_open(it)) {
@@ -285,7 +285,7 @@ impl Reader {
     }
 
     /// Notes a deciding value that is only a variable's default.
-    pub fn note_default(&mut self, entry: &Entry) {
+    pub(crate) fn note_default(&mut self, entry: &Entry) {
         if let Some(name) = entry.default_of.as_ref().filter(|_| doubt_of(&entry.key).is_some()) {
             let name = Entry::new(name, "", entry.place).name();
             self.note(entry.place, Problem::OnlyDefault { name });
@@ -293,11 +293,11 @@ impl Reader {
     }
 
     /// Notes a construct that can change any setting.
-    pub fn not_followed(&mut self, place: Place, name: &str) {
+    pub(crate) fn not_followed(&mut self, place: Place, name: &str) {
         self.note(place, Problem::NotFollowed { name: Entry::new(name, "", place).name() });
     }
 
-    pub fn check_spelling(&mut self, level: Level, entry: &Entry, spell: Spell) {
+    fn check_spelling(&mut self, level: Level, entry: &Entry, spell: Spell) {
         if spelling::known(level).contains(&*entry.key) {
             return;
         }
@@ -308,12 +308,12 @@ impl Reader {
         }
     }
 
-    pub fn ignored(&mut self, entry: &Entry, meant: String) {
+    pub(crate) fn ignored(&mut self, entry: &Entry, meant: String) {
         self.note(entry.place, Problem::Ignored { name: entry.name(), meant });
     }
 
     /// Notes that the value of an entry is left out.
-    pub fn unusable(&mut self, entry: &Entry) {
+    pub(crate) fn unusable(&mut self, entry: &Entry) {
         let problem = match entry.is_unresolved() {
             true => Problem::Unresolved { name: entry.name() },
             false => Problem::BadValue { name: entry.name() },
@@ -322,7 +322,7 @@ impl Reader {
     }
 
     /// A number within `range`; anything else is noted.
-    pub fn count(
+    pub(crate) fn count(
         &mut self,
         entry: Option<&Entry>,
         range: impl std::ops::RangeBounds<u32>,
@@ -337,7 +337,7 @@ impl Reader {
     }
 
     /// Takes the version, unless a surer one is known.
-    pub fn version(&mut self, version: &str, origin: Origin) {
+    pub(crate) fn version(&mut self, version: &str, origin: Origin) {
         let is_sure = |origin| matches!(origin, Origin::File(_) | Origin::Default(_));
         if self.kafka.as_ref().is_none_or(|old| is_sure(origin) && !is_sure(old.origin)) {
             self.kafka = Some(origin.of(version.to_owned()));
@@ -345,7 +345,7 @@ impl Reader {
     }
 
     /// Adds a node, or what another file says of it.
-    pub fn add_node(&mut self, node: Node) {
+    pub(crate) fn add_node(&mut self, node: Node) {
         let Some(old) = self.nodes.get_mut(&node.id.value) else {
             self.nodes.insert(node.id.value, node);
             return;
@@ -360,18 +360,18 @@ impl Reader {
     }
 
     /// Adds a broker that a line mentions, if it is new.
-    pub fn mention_broker(&mut self, id: u32, place: Place) -> &mut Node {
+    pub(crate) fn mention_broker(&mut self, id: u32, place: Place) -> &mut Node {
         let new = || Node::new(Origin::File(place).of(id), Origin::Assumed.of(Roles::Broker));
         self.nodes.entry(id).or_insert_with(new)
     }
 
     /// Notes where the servers' settings are, unless another file has them too.
-    pub fn settings_are_at(&mut self, place: Place, notation: Notation) {
+    pub(crate) fn settings_are_at(&mut self, place: Place, notation: Notation) {
         self.home.get_or_insert(Home { place, notation });
     }
 
     /// The topic of this name, which is added if it is new. Its counts are 0 until they are known.
-    pub fn topic(&mut self, name: &str, origin: Origin) -> &mut Topic {
+    pub(crate) fn topic(&mut self, name: &str, origin: Origin) -> &mut Topic {
         if !self.topic_indices.contains_key(name) {
             self.topic_indices.insert(name.to_owned(), self.topics.len());
             self.topics.push(Topic::new(name, origin, [Origin::Assumed.of(0); 2]));
@@ -380,7 +380,7 @@ impl Reader {
     }
 
     /// The value of an entry as a topic's name; anything else is noted.
-    pub fn topic_name(&mut self, entry: &Entry) -> Option<Sourced<String>> {
+    pub(crate) fn topic_name(&mut self, entry: &Entry) -> Option<Sourced<String>> {
         if !is_legal_topic(&entry.value) {
             self.unusable(entry);
             return None;
@@ -389,7 +389,7 @@ impl Reader {
     }
 
     /// Adds a topic that a file asks for. -1 stands for the cluster's default.
-    pub fn create_topic(
+    pub(crate) fn create_topic(
         &mut self,
         name: &Entry,
         counts: [Option<&Entry>; 2],
@@ -429,7 +429,7 @@ impl Reader {
     }
 
     /// Remembers the host names in a list of addresses.
-    pub fn add_hosts(&mut self, addresses: &str) {
+    pub(crate) fn add_hosts(&mut self, addresses: &str) {
         let words = addresses.split(|c: char| !c.is_ascii_alphanumeric() && !"-_".contains(c));
         let names = words.filter(|word| word.contains(|c: char| c.is_ascii_alphabetic()));
         self.hosts.extend(names.map(str::to_ascii_lowercase));

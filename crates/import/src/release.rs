@@ -10,7 +10,7 @@ const LAST_WITH_ZOOKEEPER: &str = "3.9";
 const FIRST_WITH_KRAFT: &str = "3.0";
 
 /// The release to simulate. It fits who keeps the metadata, unless the caller chose it.
-pub fn choose(chosen: Option<Generation>, reader: &mut Reader) -> Sourced<Generation> {
+pub(crate) fn choose(chosen: Option<Generation>, reader: &mut Reader) -> Sourced<Generation> {
     if let Some(kafka) = chosen {
         reader.metadata = reader.metadata.filter(|metadata| fits(kafka, metadata.value));
         return Origin::Chosen.of(kafka);
@@ -57,7 +57,7 @@ fn fits(kafka: Generation, metadata: Metadata) -> bool {
 }
 
 /// The numbers at the start of `3.6.1-debian-11`, at most three.
-pub fn numbers(version: &str) -> Vec<u16> {
+pub(crate) fn numbers(version: &str) -> Vec<u16> {
     let end = version.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(version.len());
     version[..end].split('.').map_while(|number| number.parse().ok()).take(3).collect()
 }

@@ -271,13 +271,13 @@ impl Setup {
         self.metadata.map_or(self.kafka.value.features().kraft, |it| it.value == Metadata::KRaft)
     }
 
-    pub fn node(&self, id: u32) -> Option<&Node> {
+    pub(crate) fn node(&self, id: u32) -> Option<&Node> {
         let index = self.nodes.binary_search_by_key(&id, |node| node.id.value).ok()?;
         Some(&self.nodes[index])
     }
 
     /// The names of the consumers' groups, in order. A name can come more than once.
-    pub fn groups(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn groups(&self) -> impl Iterator<Item = &str> {
         self.clients.iter().filter_map(|client| Some(&*client.settings.get("group.id")?.value))
     }
 
@@ -292,7 +292,7 @@ impl Setup {
 }
 
 impl Origin {
-    pub fn place(self) -> Option<Place> {
+    pub(crate) fn place(self) -> Option<Place> {
         match self {
             Origin::File(place) | Origin::Inferred(place) => Some(place),
             _ => None,
@@ -309,7 +309,7 @@ impl Setting {
         Setting { name, value: value.to_string(), origin, written: None }
     }
 
-    pub fn number(&self) -> Option<u64> {
+    pub(crate) fn number(&self) -> Option<u64> {
         self.value.parse().ok()
     }
 }
@@ -378,7 +378,7 @@ impl Node {
 
 impl Client {
     /// Its own value, or else its library's default if that isn't the Java client's.
-    pub fn setting(&self, name: &'static str) -> Option<Setting> {
+    pub(crate) fn setting(&self, name: &'static str) -> Option<Setting> {
         self.settings.get(name).cloned().or_else(|| {
             let library = Library::find(&self.settings.get(CLIENT)?.value)?;
             let role = if self.kind == ClientKind::Producer { "producer" } else { "consumer" };
@@ -397,7 +397,7 @@ impl Topic {
     }
 
     /// The number of the partition that holds a group, if this is `__consumer_offsets`.
-    pub fn partition_of(&self, group: &str) -> Option<u32> {
+    pub(crate) fn partition_of(&self, group: &str) -> Option<u32> {
         let count = u16::try_from(self.partition_count.value).ok()?;
         (self.name == OFFSETS_TOPIC).then(|| offsets_partition(group, count).into())
     }
@@ -420,7 +420,7 @@ impl Topic {
 
 impl Partition {
     /// The replicas that can be in sync, without those that a reassignment is adding.
-    pub fn members(&self) -> Vec<u32> {
+    pub(crate) fn members(&self) -> Vec<u32> {
         let Some(state) = &self.state else { return self.replicas.clone() };
         let counts = |id: &u32| !state.adding.contains(id) && !state.observers.contains(id);
         let members: Vec<u32> = self.replicas.iter().copied().filter(counts).collect();

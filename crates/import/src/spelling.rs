@@ -24,7 +24,7 @@ const MISTAKEN: &[(&str, Level, &str)] = &[
 ];
 
 /// Every name that today's Kafka has at a level.
-pub fn known(level: Level) -> &'static BTreeSet<&'static str> {
+pub(crate) fn known(level: Level) -> &'static BTreeSet<&'static str> {
     static KNOWN: [OnceLock<BTreeSet<&str>>; 4] = [const { OnceLock::new() }; 4];
     KNOWN[level as usize].get_or_init(|| {
         let simulated = keys::at_level(level.levels()).filter(|key| !key.own).map(|key| key.name);
@@ -33,30 +33,30 @@ pub fn known(level: Level) -> &'static BTreeSet<&'static str> {
 }
 
 /// A name in lower case, without what stands between its words.
-pub fn letters(name: &str) -> String {
+pub(crate) fn letters(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect()
 }
 
 /// The variable that an image makes a setting of.
-pub fn variable(prefix: &str, setting: &str) -> String {
+pub(crate) fn variable(prefix: &str, setting: &str) -> String {
     prefix.to_owned() + &setting.to_ascii_uppercase().replace('.', "_")
 }
 
 /// Some images make `_` of `__`, and `-` of `___`. No setting that is read here has either.
-pub fn setting(variable: &str) -> String {
+pub(crate) fn setting(variable: &str) -> String {
     variable.to_ascii_lowercase().replace('_', ".")
 }
 
 /// A nested file has only the end of a dotted key on its line. In Helm's `--set`, a dot in a name
 /// has a backslash.
-pub fn forms(key: &str) -> impl Iterator<Item = String> {
+pub(crate) fn forms(key: &str) -> impl Iterator<Item = String> {
     let ends = [key].into_iter().chain(key.match_indices('.').map(|(at, _)| &key[at + 1..]));
     ends.flat_map(|end| [end.to_owned(), end.replace('.', "\\.")])
 }
 
 /// The setting that an unknown name is meant to be. Plug-ins and vendors have settings of their
 /// own, so this is stricter than the suggestions for a script.
-pub fn meant(name: &str, level: Level) -> Option<&'static str> {
+pub(crate) fn meant(name: &str, level: Level) -> Option<&'static str> {
     let is_real = known(level).contains(name)
         || keys::removed_until(name).is_some()
         || level != Level::Server && keys::of_librdkafka(name).is_some();

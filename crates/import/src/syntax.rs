@@ -1,17 +1,17 @@
 //! The notations that the formats are written in. They know nothing of Kafka.
 
-pub mod hcl;
-pub mod placeholders;
-pub mod properties;
-pub mod shell;
-pub mod variables;
-pub mod yaml;
+pub(crate) mod hcl;
+pub(crate) mod placeholders;
+pub(crate) mod properties;
+pub(crate) mod shell;
+pub(crate) mod variables;
+pub(crate) mod yaml;
 
 use crate::setup::Place;
 
 /// A name with its value, as a file has it.
 #[derive(Clone, Debug)]
-pub struct Entry {
+pub(crate) struct Entry {
     pub key: String,
     pub value: String,
     pub place: Place,
@@ -25,14 +25,14 @@ pub struct Entry {
 
 /// A key whose value is one variable.
 #[derive(Clone, Debug)]
-pub struct Reference {
+pub(crate) struct Reference {
     pub key: String,
     pub variable: String,
     pub place: Place,
 }
 
 impl Entry {
-    pub fn new(key: &str, value: &str, place: Place) -> Entry {
+    pub(crate) fn new(key: &str, value: &str, place: Place) -> Entry {
         Entry {
             key: key.trim().to_owned(),
             value: value.trim().to_owned(),
@@ -44,54 +44,54 @@ impl Entry {
     }
 
     /// From `key=value`.
-    pub fn split(pair: &str, place: Place) -> Option<Entry> {
+    pub(crate) fn split(pair: &str, place: Place) -> Option<Entry> {
         pair.split_once('=').map(|(key, value)| Entry::new(key, value, place))
     }
 
-    pub fn renamed(&self, key: &str) -> Entry {
+    pub(crate) fn renamed(&self, key: &str) -> Entry {
         let written = self.written.clone().or((key != self.key).then(|| self.key.clone()));
         Entry { key: key.to_owned(), written, ..self.clone() }
     }
 
     /// This entry with the value and the place of `source`, which sets the variable that it names.
-    pub fn following(&self, variable: &str, source: &Entry) -> Entry {
+    pub(crate) fn following(&self, variable: &str, source: &Entry) -> Entry {
         let own = Reference { key: self.name(), variable: variable.to_owned(), place: self.place };
         let references = [&self.references[..], &[own], &source.references].concat();
         Entry { references, ..source.renamed(&self.key) }
     }
 
-    pub fn with_value(&self, value: &str) -> Entry {
+    pub(crate) fn with_value(&self, value: &str) -> Entry {
         Entry { value: value.trim().to_owned(), ..self.clone() }
     }
 
     /// Its own place, and those of the references that lead there.
-    pub fn places(&self) -> impl Iterator<Item = Place> {
+    pub(crate) fn places(&self) -> impl Iterator<Item = Place> {
         self.references.iter().map(|it| it.place).chain([self.place])
     }
 
     /// The key as the file has it, short enough for a message.
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         self.written.as_ref().unwrap_or(&self.key).chars().filter(|c| *c != '`').take(120).collect()
     }
 
     /// Whether the value still has a variable or a template in it.
-    pub fn is_unresolved(&self) -> bool {
+    pub(crate) fn is_unresolved(&self) -> bool {
         self.value.contains('$') || self.value.contains("{{")
     }
 }
 
 /// The entry of this key that counts: the last one.
-pub fn find<'a>(entries: &'a [Entry], key: &str) -> Option<&'a Entry> {
+pub(crate) fn find<'a>(entries: &'a [Entry], key: &str) -> Option<&'a Entry> {
     entries.iter().rfind(|entry| entry.key == key)
 }
 
 /// The entries whose keys have this start, without it.
-pub fn below(entries: &[Entry], start: &str) -> Vec<Entry> {
+pub(crate) fn below(entries: &[Entry], start: &str) -> Vec<Entry> {
     entries.iter().filter_map(|it| Some(it.renamed(it.key.strip_prefix(start)?))).collect()
 }
 
 /// The lines of a text that begins at `start`, with their places.
-pub fn lines(text: &str, start: Place) -> impl Iterator<Item = (Place, &str)> {
+pub(crate) fn lines(text: &str, start: Place) -> impl Iterator<Item = (Place, &str)> {
     (start.line..).map(move |line| Place { line, ..start }).zip(text.lines())
 }
 

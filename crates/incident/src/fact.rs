@@ -7,7 +7,7 @@ use highwater_scenario::generation::Version;
 /// What a line is about. `lines.txt` gives each its lines.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, serde::Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Kind {
+pub(crate) enum Kind {
     /// A state that a partition has had.
     State,
     /// The same, in a LeaderAndIsr request.
@@ -120,18 +120,18 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub fn is_start(self) -> bool {
+    pub(crate) fn is_start(self) -> bool {
         matches!(self, Kind::Launched | Kind::Starting)
     }
 
     /// Whether it reports a problem with a partition.
-    pub fn is_error(self) -> bool {
+    pub(crate) fn is_error(self) -> bool {
         use Kind::*;
         matches!(self, Refused | Backwards | Ahead | TooFew | NoCandidate)
     }
 
     /// Whether a node can log it several times a second.
-    pub fn is_repeated(self) -> bool {
+    pub(crate) fn is_repeated(self) -> bool {
         use Kind::*;
         matches!(
             self,
@@ -140,7 +140,7 @@ impl Kind {
     }
 
     /// Whether it is reported as it is, and is no part of a node's or a partition's history.
-    pub fn is_remark(self) -> bool {
+    pub(crate) fn is_remark(self) -> bool {
         use Kind::*;
         matches!(
             self,
@@ -150,7 +150,7 @@ impl Kind {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub enum Leader {
+pub(crate) enum Leader {
     #[default]
     Unknown,
     None,
@@ -158,12 +158,12 @@ pub enum Leader {
 }
 
 impl Leader {
-    pub fn node(self) -> Option<u32> {
+    pub(crate) fn node(self) -> Option<u32> {
         if let Leader::Node(id) = self { Some(id) } else { None }
     }
 
     /// Kafka writes -1 for none, and -2 for "as before" or "being deleted".
-    pub fn of(id: i64) -> Leader {
+    pub(crate) fn of(id: i64) -> Leader {
         match u32::try_from(id) {
             Ok(id) => Leader::Node(id),
             Err(_) if id == -1 => Leader::None,
@@ -174,7 +174,7 @@ impl Leader {
 
 /// The values in a line. Most lines have few of them.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Values {
+pub(crate) struct Values {
     pub topic: Option<String>,
     pub index: Option<u16>,
     pub topic_id: Option<String>,
@@ -206,16 +206,16 @@ pub struct Values {
 }
 
 /// A topic's name and a partition's number.
-pub type Name = (String, u16);
+pub(crate) type Name = (String, u16);
 
 impl Values {
-    pub fn partition(&self) -> Option<Name> {
+    pub(crate) fn partition(&self) -> Option<Name> {
         Some((self.topic.clone()?, self.index?))
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub struct Place {
+pub(crate) struct Place {
     /// An index into [`Logs::files`].
     pub file: usize,
     /// From 1.
@@ -226,20 +226,20 @@ pub struct Place {
 
 /// Who wrote a line, and so whose clock its time is by.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Writer {
+pub(crate) enum Writer {
     Node(u32),
     MetadataLog,
     Unknown,
 }
 
 impl Writer {
-    pub fn node(self) -> Option<u32> {
+    pub(crate) fn node(self) -> Option<u32> {
         if let Writer::Node(id) = self { Some(id) } else { None }
     }
 }
 
 #[derive(Clone, Debug)]
-pub struct Fact {
+pub(crate) struct Fact {
     pub kind: Kind,
     pub time: Millis,
     /// When it was last said and how often, for what a node repeats several times a second.
@@ -258,7 +258,7 @@ pub struct Fact {
 
 /// Why a file wasn't read, or not to its end.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Flaw {
+pub(crate) enum Flaw {
     BreaksOff,
     /// By this program.
     Compressed(&'static str),
@@ -267,7 +267,7 @@ pub enum Flaw {
 }
 
 #[derive(Debug, Default)]
-pub struct File {
+pub(crate) struct File {
     pub name: String,
     /// How many lines begin an entry, and how many of these are known.
     pub entries: u64,
@@ -283,7 +283,7 @@ pub struct File {
 
 /// The lines of one file that have the same prefix, such as a container's name.
 #[derive(Debug, Default)]
-pub struct Stream {
+pub(crate) struct Stream {
     pub file: usize,
     pub label: Vec<u8>,
     pub clock: Clock,
@@ -318,18 +318,18 @@ pub struct Logs {
 }
 
 impl File {
-    pub fn lacks_levels(&self) -> bool {
+    pub(crate) fn lacks_levels(&self) -> bool {
         2 * self.without_level > self.entries
     }
 
     /// Its folder, if it has one of the names that Kafka gives.
-    pub fn folder_if_own(&self) -> Option<&str> {
+    pub(crate) fn folder_if_own(&self) -> Option<&str> {
         const OWN: [&str; 4] = ["server.", "controller.", "state-change.", "kafkaServer."];
         let (folder, name) = self.name.rsplit_once(['/', '\\']).unwrap_or(("", &self.name));
         OWN.iter().any(|own| name.starts_with(own)).then_some(folder)
     }
 
-    pub fn is_own_log(&self) -> bool {
+    pub(crate) fn is_own_log(&self) -> bool {
         self.folder_if_own().is_some_and(|folder| self.name[folder.len()..].contains(".log"))
     }
 }
@@ -351,13 +351,19 @@ impl Logs {
 }
 
 impl Fact {
-    pub fn new(kind: Kind, time: Millis, place: Place, stream: usize, values: Values) -> Fact {
+    pub(crate) fn new(
+        kind: Kind,
+        time: Millis,
+        place: Place,
+        stream: usize,
+        values: Values,
+    ) -> Fact {
         let (until, writer) = (time, Writer::Unknown);
         Fact { kind, time, until, count: 1, place, stream, writer, is_old: false, era: 0, values }
     }
 
     /// Whether it gives a state that a partition has had, or a part of one.
-    pub fn has_state(&self) -> bool {
+    pub(crate) fn has_state(&self) -> bool {
         use Kind::*;
         matches!(
             self.kind,

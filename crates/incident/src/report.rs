@@ -16,7 +16,7 @@ use crate::history::outages::Outage;
 use crate::history::risks::total;
 use highwater_report::{ChangeReport, FORMAT};
 use highwater_words::Lang;
-pub use notices::{NoticeReport, QuoteReport};
+pub use notices::NoticeReport;
 use serde::Serialize;
 pub(crate) use writer::{Writer, flaw};
 

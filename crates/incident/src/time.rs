@@ -3,13 +3,13 @@
 use chrono::{DateTime, Datelike, NaiveDate, Timelike, Weekday};
 
 /// Milliseconds since 1970. A time without a zone is taken as it is written.
-pub type Millis = i64;
+pub(crate) type Millis = i64;
 
-pub const SECOND: Millis = 1_000;
+pub(crate) const SECOND: Millis = 1_000;
 /// The lines about one start, one failure or one deletion lie within this time.
-pub const MOMENT: Millis = 60 * SECOND;
-pub const HOUR: Millis = 3_600 * SECOND;
-pub const DAY: Millis = 24 * HOUR;
+pub(crate) const MOMENT: Millis = 60 * SECOND;
+pub(crate) const HOUR: Millis = 3_600 * SECOND;
+pub(crate) const DAY: Millis = 24 * HOUR;
 
 fn digits(text: &[u8]) -> Option<u32> {
     let digit = |byte: &u8| byte.is_ascii_digit().then(|| u32::from(byte - b'0'));
@@ -17,12 +17,12 @@ fn digits(text: &[u8]) -> Option<u32> {
 }
 
 /// `None` for a number that no log of Kafka can have as its time.
-pub fn plausible(time: Millis) -> Option<Millis> {
+pub(crate) fn plausible(time: Millis) -> Option<Millis> {
     (0..100_000 * DAY).contains(&time).then_some(time)
 }
 
 /// Reads `2024-05-01 03:10:00,123` or its form in ISO 8601. Returns the text after it too.
-pub fn parse(text: &[u8]) -> Option<(Millis, &[u8])> {
+pub(crate) fn parse(text: &[u8]) -> Option<(Millis, &[u8])> {
     let (head, mut rest) = text.split_first_chunk::<19>()?;
     if [head[4], head[7], head[13], head[16]] != *b"--::" || !matches!(head[10], b' ' | b'T') {
         return None;
@@ -51,13 +51,13 @@ pub fn parse(text: &[u8]) -> Option<(Millis, &[u8])> {
 
 /// Whether a time has a day. One without is in the first days of 1970, after those of lines that
 /// have no time at all.
-pub fn has_date(time: Millis) -> bool {
+pub(crate) fn has_date(time: Millis) -> bool {
     time > 365 * DAY
 }
 
 /// Also reads Log4j's other forms: `2024/05/01 03:10:00`, `24/05/01 03:10:00`,
 /// `01 May 2024 03:10:00,123`, and `03:10:00,123` without a day.
-pub fn parse_any(text: &[u8]) -> Option<(Millis, &[u8])> {
+pub(crate) fn parse_any(text: &[u8]) -> Option<(Millis, &[u8])> {
     const FORMS: [(&str, usize); 4] =
         [("%Y/%m/%d ", 11), ("%y/%m/%d ", 9), ("%d %b %Y ", 12), ("%Y-%m-%d_", 11)];
     if !text.first()?.is_ascii_digit() {
@@ -79,24 +79,24 @@ pub fn parse_any(text: &[u8]) -> Option<(Millis, &[u8])> {
 
 /// Whether clocks may have gone back at the end of this hour: on a Sunday night in spring or
 /// autumn, when summer time ends somewhere.
-pub fn may_repeat(time: Millis) -> bool {
+pub(crate) fn may_repeat(time: Millis) -> bool {
     let at = DateTime::from_timestamp_millis(time).unwrap_or_default();
     at.weekday() == Weekday::Sun && at.hour() <= 3 && matches!(at.month(), 3 | 4 | 9..=11)
 }
 
 /// `2024-05-01`
-pub fn date(time: Millis) -> String {
+pub(crate) fn date(time: Millis) -> String {
     DateTime::from_timestamp_millis(time).unwrap_or_default().date_naive().to_string()
 }
 
 /// `03:10:00`
-pub fn clock(time: Millis) -> String {
+pub(crate) fn clock(time: Millis) -> String {
     let seconds = time.rem_euclid(DAY) / SECOND;
     format!("{:02}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
 }
 
 /// `2024-05-01 03:10:00.123`
-pub fn exact(time: Millis) -> String {
+pub(crate) fn exact(time: Millis) -> String {
     format!("{} {}.{:03}", date(time), clock(time), time.rem_euclid(SECOND))
 }
 

@@ -46,7 +46,11 @@ impl Step {
 
 /// The author's answers as readers see them, and the place of the right one. `None` unless there is
 /// exactly one, which takes a question for a value.
-pub fn listed(asked: &Expectation, answers: &[String], lang: Lang) -> Option<(Vec<String>, usize)> {
+pub(crate) fn listed(
+    asked: &Expectation,
+    answers: &[String],
+    lang: Lang,
+) -> Option<(Vec<String>, usize)> {
     if asked.comparison != Comparison::Equal {
         return None;
     }
@@ -61,7 +65,11 @@ pub fn listed(asked: &Expectation, answers: &[String], lang: Lang) -> Option<(Ve
 
 /// Plausible answers, in an order that doesn't give the right one away, and its place. `None` if
 /// the comparison has no single answer.
-pub fn choices(expectation: &Expectation, plan: &Plan, lang: Lang) -> Option<(Vec<String>, usize)> {
+pub(crate) fn choices(
+    expectation: &Expectation,
+    plan: &Plan,
+    lang: Lang,
+) -> Option<(Vec<String>, usize)> {
     let x = texts(lang).lesson;
     let none = || x.none.to_owned();
     let no_or_yes = || vec![x.no.to_owned(), x.yes.to_owned()];

@@ -28,7 +28,7 @@ impl Goal {
     }
 }
 
-pub fn goals(text: &str, lang: Lang) -> Vec<Goal> {
+pub(crate) fn goals(text: &str, lang: Lang) -> Vec<Goal> {
     let lines = parse(text).0.lines.into_iter();
     let goal = |expect: Expect| Goal {
         code: expect.to_string(),
@@ -43,7 +43,7 @@ pub fn goals(text: &str, lang: Lang) -> Vec<Goal> {
 }
 
 /// A value as readers know it: a leader is a broker.
-pub fn shown(measure: Measure, value: &str, lang: Lang) -> String {
+pub(crate) fn shown(measure: Measure, value: &str, lang: Lang) -> String {
     match value.parse::<u64>() {
         Ok(broker) if matches!(measure, Measure::Leader | Measure::LastKnownLeader) => {
             format!("broker {broker}")

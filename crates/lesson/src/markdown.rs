@@ -9,7 +9,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 pub const LESSON_MAX: usize = 4_000_000;
 
 /// What begins and ends a block of code.
-pub const FENCES: [&str; 2] = ["```", "~~~"];
+pub(crate) const FENCES: [&str; 2] = ["```", "~~~"];
 
 /// A parsed text.
 #[derive(Clone, PartialEq, Eq, Debug)]

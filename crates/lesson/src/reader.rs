@@ -15,7 +15,7 @@ pub(crate) fn read(tokens: &[(u32, Token)]) -> Result<Lesson, Vec<Fault>> {
 }
 
 /// Whether a line of a script asks the reader something.
-pub fn is_question(line: &str) -> bool {
+pub(crate) fn is_question(line: &str) -> bool {
     line.trim().starts_with("ask ")
 }
 

@@ -7,7 +7,7 @@ mod tasks;
 
 pub use faults::Fault;
 pub use settings::Setting;
-pub use tasks::{Proof, Task};
+pub use tasks::Task;
 
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_scenario::edit::figure::until;

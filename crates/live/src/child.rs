@@ -34,11 +34,11 @@ use tokio::time::{Instant, sleep, sleep_until};
 #[cfg(unix)]
 use unix::was_terminated;
 #[cfg(unix)]
-pub use unix::{Group, Signals, detached, shell};
+pub(crate) use unix::{Group, Signals, detached, shell};
 #[cfg(windows)]
 use windows::was_terminated;
 #[cfg(windows)]
-pub use windows::{Group, Signals, detached, shell};
+pub(crate) use windows::{Group, Signals, detached, shell};
 
 /// How long a program gets to end before it is killed, as with `docker stop`.
 const GRACE: Duration = Duration::from_secs(10);
@@ -75,7 +75,7 @@ impl Stopper {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Signal {
+pub(crate) enum Signal {
     Interrupt,
     Terminate,
     HangUp,
@@ -84,11 +84,11 @@ pub enum Signal {
     Resume,
 }
 
-pub type Orders = UnboundedSender<ProgramAction>;
+pub(crate) type Orders = UnboundedSender<ProgramAction>;
 
 /// Whose program it is.
 #[derive(Clone, PartialEq, Eq)]
-pub enum Keeping {
+pub(crate) enum Keeping {
     /// The user's: it shares the terminal, and the run ends when it does.
     Attended,
     /// A test's: the run goes on without it. With this text in its environment, a process belongs
@@ -96,7 +96,7 @@ pub enum Keeping {
     Tested(String),
 }
 
-pub struct Child {
+pub(crate) struct Child {
     /// `None` if the user starts the programs.
     program: Option<(process::Command, Keeping)>,
     group: Option<Group>,
@@ -127,7 +127,7 @@ enum Sequel {
 
 impl Child {
     /// Also gives the way to crash, stop, start, pause and resume the program.
-    pub fn new(time_limit: Option<Duration>) -> io::Result<(Child, Orders)> {
+    pub(crate) fn new(time_limit: Option<Duration>) -> io::Result<(Child, Orders)> {
         let deadline = time_limit.and_then(|limit| Instant::now().checked_add(limit));
         let (signals, stopper, (sender, orders)) =
             (Signals::new()?, Stopper::default(), unbounded_channel());
@@ -135,18 +135,18 @@ impl Child {
         Ok((Child { program, group, signals, stopper, killer, deadline, orders }, sender))
     }
 
-    pub fn set_program(&mut self, program: Command, keeping: Keeping) {
+    pub(crate) fn set_program(&mut self, program: Command, keeping: Keeping) {
         self.program = Some((program.into(), keeping));
     }
 
-    pub fn start(&mut self) -> Result<(), Error> {
+    pub(crate) fn start(&mut self) -> Result<(), Error> {
         self.group = self.program.as_mut().map(start).transpose()?;
         Ok(())
     }
 
     /// Tells the driver when the run is to end. Returns when the processes have ended, and the
     /// receiver of `running` is dropped.
-    pub async fn supervise(self, events: Events, mut running: oneshot::Sender<()>) {
+    pub(crate) async fn supervise(self, events: Events, mut running: oneshot::Sender<()>) {
         let Child { program, group, signals, stopper, killer, deadline, orders } = self;
         {
             let stop = pin!(async {

@@ -11,7 +11,7 @@ const NOTICES_MAX: usize = 20;
 
 /// How the program ended.
 #[derive(Clone, PartialEq, Eq, Default)]
-pub enum Exit {
+pub(crate) enum Exit {
     /// By itself and with success; or not yet; or the user started it.
     #[default]
     Normal,
@@ -26,21 +26,21 @@ pub enum Exit {
 /// What ended a run before its program did. Journals store these names.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Stop {
+pub(crate) enum Stop {
     TimeLimit,
     Signal,
 }
 
 /// How the run ended that is being replayed.
 #[derive(Clone)]
-pub struct Original {
+pub(crate) struct Original {
     /// The version of Highwater.
     pub writer: String,
     pub result: ProgramResult,
 }
 
 #[derive(Clone, Default)]
-pub struct Circumstances {
+pub(crate) struct Circumstances {
     pub exit: Exit,
     pub stop: Option<Stop>,
     /// Whether a produce request came. One for an unknown topic never reaches the simulation.
@@ -65,16 +65,16 @@ pub struct Circumstances {
 
 impl Circumstances {
     /// The program's exit status, if it failed.
-    pub fn failure(&self) -> Option<&str> {
+    pub(crate) fn failure(&self) -> Option<&str> {
         if let Exit::Failed(status) = &self.exit { Some(status) } else { None }
     }
 
-    pub fn is_at_limit(&self) -> bool {
+    pub(crate) fn is_at_limit(&self) -> bool {
         self.limit.is_some() || self.has_unnamed_limit
     }
 
     /// Keeps a sentence for the verdict. `false` if one about the same `subject` came before.
-    pub fn note(&mut self, subject: &str, sentence: &str) -> bool {
+    pub(crate) fn note(&mut self, subject: &str, sentence: &str) -> bool {
         let is_new = self.told.len() < NOTICES_MAX && self.told.insert(subject.to_owned());
         self.notices.extend(is_new.then(|| sentence.to_owned()));
         is_new

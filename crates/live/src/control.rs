@@ -44,14 +44,14 @@ struct Shared {
 
 type Context = State<Arc<Shared>>;
 
-pub struct Server {
+pub(crate) struct Server {
     closing: oneshot::Sender<()>,
     serving: JoinHandle<io::Result<()>>,
 }
 
 impl Server {
     /// Lets open pages fetch their last picture.
-    pub async fn close(self) {
+    pub(crate) async fn close(self) {
         tokio::time::sleep(OTHER_PAGES).await;
         drop(self.closing);
         let _ = tokio::time::timeout(LAST_PICTURE, self.serving).await;
@@ -59,7 +59,7 @@ impl Server {
 }
 
 /// Starts to serve, under the secret path `root`.
-pub fn serve(
+pub(crate) fn serve(
     (listener, root): (TcpListener, String),
     page: Page,
     events: Events,

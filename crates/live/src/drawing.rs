@@ -9,7 +9,7 @@ use highwater_protocol::{Offset, Time};
 use highwater_sim::{Ledger, Run};
 
 /// The cluster as it is now. The ledger has the program's counts for no other time.
-pub fn cluster(
+pub(crate) fn cluster(
     (run, ledger): (&Run, &Ledger),
     options: &Options,
     is_whole: bool,
@@ -19,12 +19,12 @@ pub fn cluster(
     Some(svg::cluster((&flow, run), run.now(), options, Theme::Auto))
 }
 
-pub fn charts(run: (&Run, &Ledger), options: &Options, is_whole: bool) -> String {
+pub(crate) fn charts(run: (&Run, &Ledger), options: &Options, is_whole: bool) -> String {
     svg::render(&chart(run, options, is_whole), Theme::Auto)
 }
 
 /// The charts of one partition, with a cross where its log reaches this offset.
-pub fn charts_marking(
+pub(crate) fn charts_marking(
     (run, ledger): (&Run, &Ledger),
     options: &Options,
     (offset, name): (Offset, &str),

@@ -2,7 +2,7 @@
 
 mod program;
 
-pub use program::{Life, Program};
+pub(crate) use program::{Life, Program};
 
 use crate::circumstances::{Circumstances, Exit, Stop};
 use crate::gate::{Gate, Parcel};
@@ -46,11 +46,11 @@ const CHANGE_MAX: Micros = Micros::from_millis(5_000);
 const TICK: Duration = Duration::from_millis(50);
 
 /// Decides during a run what happens next, and when the run ends.
-pub type Conductor<'a> = &'a mut dyn FnMut(&mut Driver);
+pub(crate) type Conductor<'a> = &'a mut dyn FnMut(&mut Driver);
 
-pub type Events = mpsc::Sender<Event>;
+pub(crate) type Events = mpsc::Sender<Event>;
 
-pub enum Event {
+pub(crate) enum Event {
     Connected(Peer),
     /// Its connection is read further when the permit is dropped.
     Frame(PeerId, Bytes, OwnedSemaphorePermit),
@@ -83,19 +83,19 @@ pub enum Event {
 }
 
 /// Why lines of script didn't happen, in sentences.
-pub enum Refusal {
+pub(crate) enum Refusal {
     Wrong(String),
     NoEffect(String),
 }
 
 #[derive(Clone, Copy)]
-pub enum Shortage {
+pub(crate) enum Shortage {
     Sockets,
     Files,
 }
 
 /// What a replay needs to get as far as the run.
-pub struct Stretch {
+pub(crate) struct Stretch {
     /// Only one chunk, so that a page never holds up the brokers. `None` if it can't be read.
     pub entries: Option<Packed>,
     pub script: String,
@@ -110,12 +110,12 @@ pub struct Stretch {
 }
 
 impl Stretch {
-    pub fn is_last(&self) -> bool {
+    pub(crate) fn is_last(&self) -> bool {
         self.entries.as_ref().is_none_or(|entries| entries.is_last)
     }
 }
 
-pub struct Driver {
+pub(crate) struct Driver {
     script: Script,
     cluster: Cluster,
     gate: Gate,
@@ -155,7 +155,7 @@ pub struct Driver {
 }
 
 impl Driver {
-    pub fn new(script: Script, ports: Vec<Port>, options: Options) -> Driver {
+    pub(crate) fn new(script: Script, ports: Vec<Port>, options: Options) -> Driver {
         let Options { printer, caveats, ends_by_signal, samples, .. } = options;
         caveats.iter().for_each(|caveat| printer.tell(caveat));
         let numbers = ports.iter().map(|port| (port.broker, port.number)).collect();
@@ -190,55 +190,55 @@ impl Driver {
         }
     }
 
-    pub fn script(&self) -> &Script {
+    pub(crate) fn script(&self) -> &Script {
         &self.script
     }
 
-    pub fn run(&self) -> &Run {
+    pub(crate) fn run(&self) -> &Run {
         self.cluster.run()
     }
 
-    pub fn cluster(&self) -> &Cluster {
+    pub(crate) fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    pub fn keep_sightings(&mut self) {
+    pub(crate) fn keep_sightings(&mut self) {
         self.cluster.keep_sightings();
     }
 
     /// Starts the script's time, unless it runs already. Gives the moment of its zero.
-    pub fn start_clock(&mut self) -> Instant {
+    pub(crate) fn start_clock(&mut self) -> Instant {
         *self.started.get_or_insert_with(Instant::now)
     }
 
     /// Lets time pass without waiting. Only while no program runs can nobody tell.
-    pub fn skip(&mut self, length: Micros) {
+    pub(crate) fn skip(&mut self, length: Micros) {
         let Some(start) = self.start_clock().checked_sub(duration(Time(length.0))) else { return };
         self.advance(self.run().now() + length);
         self.started = Some(start);
         self.hand_out();
     }
 
-    pub fn spool(&self) -> &Spool {
+    pub(crate) fn spool(&self) -> &Spool {
         &self.spool
     }
 
-    pub fn circumstances(&self) -> &Circumstances {
+    pub(crate) fn circumstances(&self) -> &Circumstances {
         &self.circumstances
     }
 
-    pub fn report(&self) -> ProgramReport {
+    pub(crate) fn report(&self) -> ProgramReport {
         result::judge(&self.script, (self.run(), &self.run().ledger()), &self.circumstances)
     }
 
     /// After how many events a limit stopped the run, if that may be within an instant.
-    pub fn cut_short(&self) -> Option<u64> {
+    pub(crate) fn cut_short(&self) -> Option<u64> {
         let is_sudden = |limit: &Limit| matches!(limit, Limit::Events(_));
         self.circumstances.limit.filter(is_sudden).map(|_| self.run().events())
     }
 
     /// Runs until the program ends, or a limit is reached.
-    pub fn drive(
+    pub(crate) fn drive(
         mut self,
         inbox: &mpsc::Receiver<Event>,
         mut conductor: Option<Conductor>,
@@ -276,7 +276,7 @@ impl Driver {
     }
 
     /// Gives the end of the run to a page that was watching. Returns whether there was one.
-    pub fn see_off(&self, inbox: &mpsc::Receiver<Event>) -> bool {
+    pub(crate) fn see_off(&self, inbox: &mpsc::Receiver<Event>) -> bool {
         let deadline = Instant::now() + LAST_LOOK;
         if self.watched.is_none_or(|last| last.elapsed() > WATCHED) {
             return false;
@@ -420,12 +420,12 @@ impl Driver {
         }
     }
 
-    pub fn next_millisecond(&self) -> Time {
+    pub(crate) fn next_millisecond(&self) -> Time {
         Time((self.run().now().0 / 1_000 + 1) * 1_000)
     }
 
     /// Lets lines of script happen at the next whole millisecond.
-    pub fn carry_out(&mut self, lines: &str, lang: Option<Lang>) -> Result<(), Refusal> {
+    pub(crate) fn carry_out(&mut self, lines: &str, lang: Option<Lang>) -> Result<(), Refusal> {
         let (known, time) = (self.script.lines(), self.next_millisecond());
         let run = self.cluster.run_mut();
         self.script

@@ -8,7 +8,7 @@ use highwater_wire::{Served, request_kind};
 use std::collections::{BTreeSet, VecDeque};
 use tokio::sync::OwnedSemaphorePermit;
 
-pub enum Parcel {
+pub(crate) enum Parcel {
     /// Its connection is read further when the permit is dropped.
     Request(Bytes, OwnedSemaphorePermit),
     /// The program has closed the connection. What it wrote before still arrives.
@@ -16,7 +16,7 @@ pub enum Parcel {
     Response(Bytes, Option<Served>),
 }
 
-pub enum Passage {
+pub(crate) enum Passage {
     Passes(Socket, Parcel),
     /// The actions of these lines are due before the next parcel passes.
     SetsOff(Vec<u32>),
@@ -32,7 +32,7 @@ struct Rule {
 }
 
 #[derive(Default)]
-pub struct Gate {
+pub(crate) struct Gate {
     queue: VecDeque<(Socket, Parcel)>,
     rules: Vec<Rule>,
     /// Connections to which no rule applies.
@@ -60,26 +60,26 @@ impl Parcel {
 }
 
 impl Gate {
-    pub fn push(&mut self, socket: Socket, parcel: Parcel) {
+    pub(crate) fn push(&mut self, socket: Socket, parcel: Parcel) {
         self.queue.push_back((socket, parcel));
     }
 
     /// Drops all that waits on a connection.
-    pub fn close(&mut self, socket: Socket) {
+    pub(crate) fn close(&mut self, socket: Socket) {
         self.queue.retain(|(own, _)| *own != socket);
         self.spared.remove(&socket);
     }
 
-    pub fn hold(&mut self, traffic: Traffic, line: u32) {
+    pub(crate) fn hold(&mut self, traffic: Traffic, line: u32) {
         self.rules.push(Rule { traffic, line, holds: true, has_caught: false });
     }
 
-    pub fn watch(&mut self, traffic: Traffic, line: u32) {
+    pub(crate) fn watch(&mut self, traffic: Traffic, line: u32) {
         self.rules.push(Rule { traffic, line, holds: false, has_caught: false });
     }
 
     /// Gives the lines that never held anything; `None` if no line holds this traffic.
-    pub fn release(&mut self, traffic: Traffic) -> Option<Vec<u32>> {
+    pub(crate) fn release(&mut self, traffic: Traffic) -> Option<Vec<u32>> {
         let ended =
             Vec::from_iter(self.rules.extract_if(.., |it| it.holds && it.traffic == traffic));
         let idle = ended.iter().filter(|rule| !rule.has_caught).map(|rule| rule.line);
@@ -87,16 +87,16 @@ impl Gate {
     }
 
     /// The connection of the oldest parcel that waits.
-    pub fn first_held(&self) -> Option<Socket> {
+    pub(crate) fn first_held(&self) -> Option<Socket> {
         self.queue.front().map(|(socket, _)| *socket)
     }
 
     /// The lines whose traffic hasn't come yet.
-    pub fn waiting_lines(&self) -> impl Iterator<Item = u32> {
+    pub(crate) fn waiting_lines(&self) -> impl Iterator<Item = u32> {
         self.rules.iter().filter(|rule| !rule.has_caught).map(|rule| rule.line)
     }
 
-    pub fn next(&mut self) -> Option<Passage> {
+    pub(crate) fn next(&mut self) -> Option<Passage> {
         let mut blocked = Vec::new();
         for (index, (socket, parcel)) in self.queue.iter().enumerate() {
             let way = (*socket, parcel.is_response());

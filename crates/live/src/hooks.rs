@@ -34,7 +34,7 @@ impl Hooks {
 }
 
 /// Ends a service that another process owns, such as a container's daemon.
-pub struct Killer {
+pub(crate) struct Killer {
     pub shell: Shell,
     pub command: String,
     /// The driver keeps it up to date.
@@ -42,12 +42,12 @@ pub struct Killer {
 }
 
 impl Killer {
-    pub async fn kill(&self) -> Result<(), String> {
+    pub(crate) async fn kill(&self) -> Result<(), String> {
         self.shell.run(&self.command, LIMIT).await.map(drop)
     }
 
     /// After its launcher has ended, a service has until the deadline to shut down.
-    pub async fn finish(&self, deadline: Instant) {
+    pub(crate) async fn finish(&self, deadline: Instant) {
         while self.is_connected.load(Ordering::Relaxed) && Instant::now() < deadline {
             sleep(POLL).await;
         }
@@ -61,7 +61,7 @@ impl Killer {
 type Order = (u32, bool);
 
 /// Runs `--break` and `--mend` in turn. Dropping it brings the dependency back.
-pub struct Dependency {
+pub(crate) struct Dependency {
     worker: Option<(mpsc::Sender<Order>, JoinHandle<Option<String>>)>,
     /// Once the commands that were ordered have ended.
     is_broken: bool,
@@ -70,7 +70,7 @@ pub struct Dependency {
 }
 
 impl Dependency {
-    pub fn new(
+    pub(crate) fn new(
         [down, up]: [String; 2],
         (shell, lang): (Shell, Lang),
         events: Events,
@@ -94,7 +94,7 @@ impl Dependency {
     }
 
     /// `false` if the dependency is in that state already.
-    pub fn switch(&mut self, breaks: bool, line: u32) -> bool {
+    pub(crate) fn switch(&mut self, breaks: bool, line: u32) -> bool {
         let is_change = std::mem::replace(&mut self.is_broken, breaks) != breaks;
         let orders = self.worker.as_ref().filter(|_| is_change);
         let is_sent = orders.is_some_and(|(orders, _)| orders.send((line, breaks)).is_ok());
@@ -102,12 +102,12 @@ impl Dependency {
         is_sent
     }
 
-    pub fn is_broken(&self) -> bool {
+    pub(crate) fn is_broken(&self) -> bool {
         self.is_broken
     }
 
     /// Brings the dependency back if it is down. Gives a sentence if that fails.
-    pub fn close(&mut self) -> Option<String> {
+    pub(crate) fn close(&mut self) -> Option<String> {
         let (orders, worker) = self.worker.take()?;
         drop(orders);
         worker.join().ok()?

@@ -45,7 +45,7 @@ mod spool;
 mod verdict;
 mod viewer;
 
-pub use child::{Stopper, command};
+pub use child::command;
 pub use highwater_wire::{Ids, Key, Sample, Samples};
 pub use hooks::Hooks;
 pub use runner::{Ended, Runner};

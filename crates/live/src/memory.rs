@@ -7,20 +7,20 @@ use std::time::{Duration, Instant};
 /// The least time between two measurements.
 const PAUSE: Duration = Duration::from_millis(20);
 
-pub struct Gauge {
+pub(crate) struct Gauge {
     limit: u64,
     next: Instant,
 }
 
 impl Gauge {
-    pub fn new() -> Gauge {
+    pub(crate) fn new() -> Gauge {
         // The allocator, the stacks and the code take addresses that hold no memory.
         let allowed = address_space().map_or(u64::MAX, |bytes| bytes / 3);
         Gauge { limit: allowed.min(BYTES_MAX), next: Instant::now() }
     }
 
     /// The limit, once only a fifth of it is left. The last requests and the report need that.
-    pub fn reached(&mut self) -> Option<Limit> {
+    pub(crate) fn reached(&mut self) -> Option<Limit> {
         let now = Some(Instant::now()).filter(|now| *now >= self.next)?;
         self.next = now + PAUSE;
         let used = memory_stats::memory_stats()?.physical_mem as u64;

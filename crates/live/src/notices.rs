@@ -5,7 +5,7 @@ use highwater_protocol::topic::{PARTITION_IDS, PARTITIONS_MAX, TOPIC_IDS};
 use highwater_wire::{Closing, Limit, Notice};
 use highwater_words::ClusterTexts;
 
-pub fn limit(limit: Limit, x: &ClusterTexts) -> String {
+pub(crate) fn limit(limit: Limit, x: &ClusterTexts) -> String {
     match limit {
         Limit::Events(events) => x.limit_events(&count(events)),
         Limit::Bytes(bytes) => format!("{} MB", count(bytes / 1_000_000)),
@@ -16,7 +16,7 @@ pub fn limit(limit: Limit, x: &ClusterTexts) -> String {
 }
 
 /// Why a connection was closed, as a part of a sentence.
-pub fn closing(reason: &Closing, x: &ClusterTexts) -> String {
+pub(crate) fn closing(reason: &Closing, x: &ClusterTexts) -> String {
     match reason {
         Closing::Tls => x.tls.to_owned(),
         Closing::Sasl => x.sasl.to_owned(),
@@ -31,7 +31,7 @@ pub fn closing(reason: &Closing, x: &ClusterTexts) -> String {
     }
 }
 
-pub fn notice(notice: &Notice, x: &ClusterTexts) -> String {
+pub(crate) fn notice(notice: &Notice, x: &ClusterTexts) -> String {
     match notice {
         Notice::BrokerSetting(key) => x.broker_setting(key),
         Notice::NotSimulated { topic, key } => x.not_simulated(topic, key),

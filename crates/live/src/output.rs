@@ -19,7 +19,7 @@ const ERRORS: [&str; 5] = ["error", "exception", "panic", "traceback", "caused b
 const HINTS: [&str; 3] = ["fatal", "fail", "refused"];
 
 #[derive(Default)]
-pub struct Output {
+pub(crate) struct Output {
     file: Option<File>,
     /// When the file was first seen to have each length.
     lengths: Vec<(Time, u64)>,
@@ -27,18 +27,18 @@ pub struct Output {
 
 /// A line without colours, and when it reached the file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Line {
+pub(crate) struct Line {
     pub time: Time,
     pub text: String,
 }
 
 impl Output {
-    pub fn of(path: &Path) -> Output {
+    pub(crate) fn of(path: &Path) -> Output {
         Output { file: File::open(path).ok(), lengths: Vec::new() }
     }
 
     /// New lines count as just after `now`: they may follow a response that was sent at `now`.
-    pub fn note(&mut self, now: Time) {
+    pub(crate) fn note(&mut self, now: Time) {
         let now = now + Micros(1);
         let length = self.file.as_ref().and_then(|file| file.metadata().ok()).map(|it| it.len());
         self.lengths.extend(
@@ -52,14 +52,14 @@ impl Output {
     }
 
     /// The first lines of this time.
-    pub fn during(&self, times: Range<Time>) -> Vec<Line> {
+    pub(crate) fn during(&self, times: Range<Time>) -> Vec<Line> {
         let start = self.length_before(times.start);
         let end = self.length_before(times.end).min(start + READ_MAX);
         self.read(start..end, false).unwrap_or_default()
     }
 
     /// The whole lines among the last bytes.
-    pub fn tail(&self, bytes: u64) -> Vec<Line> {
+    pub(crate) fn tail(&self, bytes: u64) -> Vec<Line> {
         let end = self.length_before(Time(u64::MAX));
         let start = end.saturating_sub(bytes);
         self.read(start..end, start > 0).unwrap_or_default()
@@ -82,21 +82,21 @@ impl Output {
     }
 
     /// What a JVM, Go or Python has printed of its threads from this time on.
-    pub fn thread_dump(&self, from: Time) -> Vec<Line> {
+    pub(crate) fn thread_dump(&self, from: Time) -> Vec<Line> {
         let is_start = |line: &Line| DUMP_STARTS.iter().any(|start| line.text.contains(start));
         let lines = self.during(from..Time(u64::MAX)).into_iter().skip_while(|it| !is_start(it));
         lines.skip(1).take(DUMP_LINES_MAX).collect()
     }
 
     /// The last error, or else the last line. A stack trace ends with its least telling line.
-    pub fn last_words(&self) -> Option<String> {
+    pub(crate) fn last_words(&self) -> Option<String> {
         let lines = self.tail(32 << 10);
         let last = lines.iter().rev().take(60).find(|line| line.is_error()).or(lines.last());
         last.map(|line| line.text.trim().to_owned())
     }
 
     /// Of the lines that one failure prints, this gives the innermost cause.
-    pub fn most_frequent_error(&self) -> Option<String> {
+    pub(crate) fn most_frequent_error(&self) -> Option<String> {
         let (lines, mut counts) = (self.tail(READ_MAX), HashMap::<String, usize>::new());
         let errors = Vec::from_iter(lines.iter().filter(|line| line.is_error()));
         errors.iter().for_each(|line| *counts.entry(line.shape()).or_default() += 1);
@@ -110,11 +110,11 @@ impl Output {
 
 impl Line {
     /// Frames of a stack and lists of settings are indented.
-    pub fn is_indented(&self) -> bool {
+    pub(crate) fn is_indented(&self) -> bool {
         self.text.starts_with(char::is_whitespace)
     }
 
-    pub fn is_error(&self) -> bool {
+    pub(crate) fn is_error(&self) -> bool {
         let text = self.text.to_ascii_lowercase();
         let mut words = text.split(|it: char| !it.is_ascii_alphabetic());
         let is_routine = words.any(|word| ["info", "debug"].contains(&word));
@@ -124,7 +124,7 @@ impl Line {
     }
 
     /// What stays the same when the line is printed again, at another time or for another record.
-    pub fn shape(&self) -> String {
+    pub(crate) fn shape(&self) -> String {
         self.text.chars().filter(|it| !it.is_ascii_digit()).collect()
     }
 }

@@ -5,7 +5,7 @@ use axum::http::header::ACCEPT_LANGUAGE;
 use highwater_words::{Lang, texts};
 use maud::{DOCTYPE, html};
 
-pub struct Page {
+pub(crate) struct Page {
     pub servers: String,
     /// That of `--lang`.
     pub lang: Option<Lang>,
@@ -13,13 +13,13 @@ pub struct Page {
 
 impl Page {
     /// The language that was chosen, or else the browser's first one that there are texts in.
-    pub fn lang_for(&self, headers: &HeaderMap) -> Option<Lang> {
+    pub(crate) fn lang_for(&self, headers: &HeaderMap) -> Option<Lang> {
         let accepted = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
         let mut tags = accepted.unwrap_or_default().split([',', ';']);
         self.lang.or_else(|| tags.find_map(|tag| Lang::from_tag(tag.trim())))
     }
 
-    pub fn html(&self, lang: Lang) -> String {
+    pub(crate) fn html(&self, lang: Lang) -> String {
         let (x, page) = (texts(lang).cluster, texts(lang).page);
         let markup = html! {
             (DOCTYPE)

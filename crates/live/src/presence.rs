@@ -15,7 +15,7 @@ const RECONNECT: Duration = Duration::from_secs(1);
 
 /// What the brokers saw while the program was stopped. `--send` and `--results` may use Kafka.
 #[derive(Clone, Default)]
-pub struct Others {
+pub(crate) struct Others {
     /// The topics that got ids.
     pub topics: BTreeSet<String>,
     /// The kinds of their requests; `None` if nobody was connected.
@@ -23,7 +23,7 @@ pub struct Others {
 }
 
 #[derive(Default)]
-pub struct Presence {
+pub(crate) struct Presence {
     others: Others,
     /// The open connections that are known to be the program's.
     own: BTreeSet<PeerId>,
@@ -44,13 +44,13 @@ pub struct Presence {
 }
 
 impl Presence {
-    pub fn new(others: Others) -> Presence {
+    pub(crate) fn new(others: Others) -> Presence {
         Presence { others, ..Presence::default() }
     }
 
     /// Takes note of a request. `written` decodes its topics. Returns whether its connection only
     /// brings input, so that the program's faults must spare it.
-    pub fn note(
+    pub(crate) fn note(
         &mut self,
         id: PeerId,
         kind: Option<RequestKind>,
@@ -74,18 +74,18 @@ impl Presence {
         is_input && !is_own
     }
 
-    pub fn is_connected(&self) -> bool {
+    pub(crate) fn is_connected(&self) -> bool {
         !self.own.is_empty()
     }
 
-    pub fn closed(&mut self, id: PeerId) {
+    pub(crate) fn closed(&mut self, id: PeerId) {
         self.own.remove(&id);
         self.unanswered.remove(&id);
         self.lingering.remove(&id);
     }
 
     /// Keeps the program's connections open. The other ones are closed.
-    pub fn killed(&mut self, peers: Vec<Peer>) {
+    pub(crate) fn killed(&mut self, peers: Vec<Peer>) {
         self.end_pause(self.is_connected());
         let own = peers.into_iter().filter(|peer| self.own.contains(&peer.id));
         self.unanswered.extend(own.map(|peer| (peer.id, peer)));
@@ -94,13 +94,13 @@ impl Presence {
     }
 
     /// The program runs again. `is_heard` if a broker takes connections.
-    pub fn revived(&mut self, is_heard: bool) {
+    pub(crate) fn revived(&mut self, is_heard: bool) {
         self.end_pause(is_heard);
         self.was_watched |= self.was_killed && self.was_long_silent() && is_heard;
         self.silent_from = None;
     }
 
-    pub fn paused(&mut self) {
+    pub(crate) fn paused(&mut self) {
         self.is_paused = true;
         self.was_pause_watched.get_or_insert(false);
         self.expect_silence();
@@ -117,36 +117,36 @@ impl Presence {
     }
 
     /// The program's processes have ended.
-    pub fn expect_closing(&mut self) {
+    pub(crate) fn expect_closing(&mut self) {
         for id in &self.own {
             self.lingering.entry(*id).or_insert(Instant::now() + GRACE);
         }
     }
 
-    pub fn expect_silence(&mut self) {
+    pub(crate) fn expect_silence(&mut self) {
         self.silent_from = Some(Instant::now() + GRACE);
     }
 
-    pub fn is_silence_expected(&self) -> bool {
+    pub(crate) fn is_silence_expected(&self) -> bool {
         self.silent_from.is_some()
     }
 
     /// Whether a connection is still open that should end with the program.
-    pub fn is_closing(&self) -> bool {
+    pub(crate) fn is_closing(&self) -> bool {
         !self.unanswered.is_empty() || !self.lingering.is_empty()
     }
 
     /// Whether the program was killed only when the brokers couldn't have noticed a survivor.
-    pub fn is_unconfirmed(&self) -> bool {
+    pub(crate) fn is_unconfirmed(&self) -> bool {
         self.was_killed && !self.was_watched
     }
 
     /// The same for its pauses.
-    pub fn is_pause_unconfirmed(&self) -> bool {
+    pub(crate) fn is_pause_unconfirmed(&self) -> bool {
         self.was_pause_watched == Some(false)
     }
 
-    pub fn has_survivor(&self) -> bool {
+    pub(crate) fn has_survivor(&self) -> bool {
         self.has_broken_silence || self.lingering.values().any(|due| *due <= Instant::now())
     }
 }

@@ -20,7 +20,7 @@ use std::cmp::Reverse;
 const JUMP_MIN: Micros = Micros::from_millis(1_000);
 
 /// The report so far.
-pub fn judge(
+pub(crate) fn judge(
     script: &Script,
     (run, ledger): (&Run, &Ledger),
     around: &Circumstances,

@@ -39,7 +39,7 @@ pub(crate) enum WrongLines {
 }
 
 impl WrongLines {
-    pub fn words(self, printer: &dyn Printer) -> String {
+    pub(crate) fn words(self, printer: &dyn Printer) -> String {
         match self {
             WrongLines::Errors(errors, source) => printer.errors(&errors, &source),
             WrongLines::Other(sentence) => sentence,

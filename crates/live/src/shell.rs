@@ -14,7 +14,7 @@ const OUTPUT_MAX: u64 = 256 << 20;
 const QUOTE_MAX: usize = 200;
 
 #[derive(Clone)]
-pub struct Shell {
+pub(crate) struct Shell {
     variables: Vec<(&'static str, OsString)>,
     lang: Lang,
     /// Whether processes may outlive their command, as a database does that it starts.
@@ -22,22 +22,22 @@ pub struct Shell {
 }
 
 impl Shell {
-    pub fn new(lang: Lang) -> Shell {
+    pub(crate) fn new(lang: Lang) -> Shell {
         Shell { variables: Vec::new(), lang, allows_daemons: false }
     }
 
-    pub fn with(&self, variable: &'static str, value: impl Into<OsString>) -> Shell {
+    pub(crate) fn with(&self, variable: &'static str, value: impl Into<OsString>) -> Shell {
         let mut new = self.clone();
         new.variables.push((variable, value.into()));
         new
     }
 
-    pub fn allowing_daemons(&self) -> Shell {
+    pub(crate) fn allowing_daemons(&self) -> Shell {
         Shell { allows_daemons: true, ..self.clone() }
     }
 
     /// Gives the command's output, or says how it failed.
-    pub async fn run(&self, line: &str, limit: Duration) -> Result<Vec<u8>, String> {
+    pub(crate) async fn run(&self, line: &str, limit: Duration) -> Result<Vec<u8>, String> {
         let run = async {
             let (mut output, mut errors) = (tempfile::tempfile()?, tempfile::tempfile()?);
             let mut shell = child::shell(line);
@@ -76,7 +76,7 @@ fn ends_of(errors: &[u8]) -> String {
 }
 
 /// A line of somebody's output, fit to stand in a report.
-pub fn quoted(line: &str) -> String {
+pub(crate) fn quoted(line: &str) -> String {
     let masked = secrets::mask_in_file(line);
     let mut characters = masked.chars();
     let start: String = characters.by_ref().take(QUOTE_MAX).collect();

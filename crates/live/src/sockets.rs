@@ -73,25 +73,25 @@ pub fn listen_at(
     Ok(brokers)
 }
 
-pub fn bootstrap_servers(brokers: &[Broker]) -> String {
+pub(crate) fn bootstrap_servers(brokers: &[Broker]) -> String {
     Vec::from_iter(brokers.iter().map(|broker| broker.address.to_string())).join(",")
 }
 
 /// A broker's port, as the driver has it.
-pub struct Port {
+pub(crate) struct Port {
     pub broker: NodeId,
     pub number: u16,
     refuses: watch::Sender<bool>,
 }
 
 impl Port {
-    pub fn refuse(&self, refuses: bool) {
+    pub(crate) fn refuse(&self, refuses: bool) {
         self.refuses.send_if_modified(|old| std::mem::replace(old, refuses) != refuses);
     }
 }
 
 /// Starts to accept connections.
-pub fn serve(Broker { id, address, listener }: Broker, events: Events) -> io::Result<Port> {
+pub(crate) fn serve(Broker { id, address, listener }: Broker, events: Events) -> io::Result<Port> {
     listener.set_nonblocking(true)?;
     let (listener, (refuses, changes)) = (TcpListener::from_std(listener)?, watch::channel(false));
     tokio::spawn(async move {
@@ -150,13 +150,13 @@ async fn keep_port(address: SocketAddr) -> io::Result<TcpSocket> {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct PeerId {
+pub(crate) struct PeerId {
     pub broker: NodeId,
     serial: u64,
 }
 
 /// A connection, as the driver has it. Dropping it closes the connection after its responses.
-pub struct Peer {
+pub(crate) struct Peer {
     pub id: PeerId,
     responses: mpsc::UnboundedSender<(Bytes, OwnedSemaphorePermit)>,
     room: Arc<Semaphore>,
@@ -164,7 +164,7 @@ pub struct Peer {
 
 impl Peer {
     /// `false` if the program has left too much unread.
-    pub fn write(&self, frame: Bytes) -> bool {
+    pub(crate) fn write(&self, frame: Bytes) -> bool {
         let size = frame.len().min(UNSENT_MAX as usize) as u32;
         let Ok(room) = self.room.clone().try_acquire_many_owned(size) else { return false };
         // If the connection is gone, an event about that is on its way.

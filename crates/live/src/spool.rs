@@ -13,7 +13,7 @@ const FASTEST: u8 = 1;
 
 /// Entries are kept as JSON, each after a comma.
 #[derive(Default)]
-pub struct Spool {
+pub(crate) struct Spool {
     file: Option<File>,
     /// Each with the number of entries up to its end.
     chunks: Vec<(usize, Chunk)>,
@@ -32,7 +32,7 @@ enum Chunk {
 }
 
 /// A copy of a chunk. Its reader does the work of unpacking it.
-pub struct Packed {
+pub(crate) struct Packed {
     bytes: Vec<u8>,
     /// How many of its first entries the reader has already.
     known: usize,
@@ -50,7 +50,7 @@ impl Packed {
         decompress_to_vec(&self.bytes).map_err(|error| io::Error::other(error.to_string()))
     }
 
-    pub fn entries(self) -> io::Result<Vec<Entry>> {
+    pub(crate) fn entries(self) -> io::Result<Vec<Entry>> {
         let (known, json) = (self.known, self.json()?);
         let list = [&b"["[..], json.get(1..).unwrap_or_default(), b"]"].concat();
         let all: Vec<Entry> = serde_json::from_slice(&list)?;
@@ -59,7 +59,7 @@ impl Packed {
 }
 
 impl Spool {
-    pub fn extend(&mut self, entries: &[Entry]) {
+    pub(crate) fn extend(&mut self, entries: &[Entry]) {
         for entry in entries {
             self.open.push(b',');
             serde_json::to_writer(&mut self.open, entry).expect("an entry has no maps");
@@ -85,7 +85,7 @@ impl Spool {
     }
 
     /// The entries after the `known` ones, up to the end of their chunk.
-    pub fn after(&self, known: usize) -> io::Result<Packed> {
+    pub(crate) fn after(&self, known: usize) -> io::Result<Packed> {
         let index = self.chunks.partition_point(|(end, _)| *end <= known);
         let chunk = self.chunks.get(index);
         let bytes = match chunk {
@@ -105,7 +105,7 @@ impl Spool {
     }
 
     /// Hands over all entries as a list of JSON, part by part.
-    pub fn list(&self, take: &mut dyn FnMut(&[u8]) -> io::Result<()>) -> io::Result<()> {
+    pub(crate) fn list(&self, take: &mut dyn FnMut(&[u8]) -> io::Result<()>) -> io::Result<()> {
         take(b"[")?;
         for first in [0].into_iter().chain(self.chunks.iter().map(|(end, _)| *end)) {
             take(self.after(first)?.json()?.get(usize::from(first == 0)..).unwrap_or_default())?;

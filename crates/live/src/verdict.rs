@@ -19,7 +19,7 @@ const PLACES_MAX: usize = 5;
 const BEHIND_NOTABLY: Micros = Micros::from_millis(500);
 
 /// What follows the findings, and doesn't decide the result.
-pub fn details(
+pub(crate) fn details(
     report: &ProgramReport,
     run: &Run,
     around: &Circumstances,
@@ -44,12 +44,12 @@ pub fn details(
 
 /// The script's settings that could decide the result, and aren't simulated. Lines that were sent
 /// to the cluster count too.
-pub fn not_simulated(script: &Script, run: &Run) -> Vec<String> {
+pub(crate) fn not_simulated(script: &Script, run: &Run) -> Vec<String> {
     headline::not_simulated(&script.plan.schedule, &Names::new(run, script.source.lang))
 }
 
 /// A topic that the program read both before its deletion and after it was created again.
-pub fn created_again(run: &Run) -> Option<&str> {
+pub(crate) fn created_again(run: &Run) -> Option<&str> {
     let (history, mut seen) = (run.history(), BTreeSet::new());
     let read = history.program.read.iter().filter_map(|id| Some(history.partition(*id)?.topic));
     let mut names = BTreeSet::from_iter(read).into_iter().map(|id| run.schedule().topic_name(id));
@@ -65,7 +65,7 @@ fn may_return(report: &ProgramReport, run: &Run) -> bool {
 }
 
 /// How many records are lost, or at risk, and where.
-pub fn losses(report: &ProgramReport, fate: Fate, t: &Texts) -> Vec<String> {
+pub(crate) fn losses(report: &ProgramReport, fate: Fate, t: &Texts) -> Vec<String> {
     let (x, own, all) = (t.cluster, count(with_fate(report, fate)), count(report.acknowledged));
     let mut runs: Vec<_> = report.records.iter().filter(|it| it.fate == fate).cloned().collect();
     // Markers and aborted records divide one loss into many runs.
@@ -110,7 +110,7 @@ fn place(run: &ProgramRecordsReport, t: &Texts) -> String {
 }
 
 /// Each line of which no action was possible, with its sentence.
-pub fn without_effect(
+pub(crate) fn without_effect(
     actions: &[ActionReport],
     script: &Script,
     around: &Circumstances,
@@ -136,7 +136,7 @@ fn counted(counts: impl IntoIterator<Item = (u64, Counted)>, x: &ClusterTexts) -
     counts.into_iter().filter(|(own, _)| *own > 0).map(|(own, say)| say(x, &count(own))).collect()
 }
 
-pub fn with_fate(report: &ProgramReport, fate: Fate) -> u64 {
+pub(crate) fn with_fate(report: &ProgramReport, fate: Fate) -> u64 {
     report.records.iter().filter(|run| run.fate == fate).map(|run| run.count).sum()
 }
 
@@ -183,7 +183,7 @@ fn reads(report: &ProgramReport, x: &ClusterTexts) -> impl Iterator<Item = Strin
 }
 
 /// How far each of the program's groups has come.
-pub fn groups(report: &ProgramReport, x: &ClusterTexts) -> Vec<String> {
+pub(crate) fn groups(report: &ProgramReport, x: &ClusterTexts) -> Vec<String> {
     let one = |own: &ProgramGroupReport| {
         x.group(&own.group, &own.committed.to_string(), &own.lag.to_string())
     };

@@ -24,7 +24,7 @@ const PAST: u64 = 3_000_000;
 /// The choice of the whole cluster.
 const WHOLE: &str = "all";
 
-pub struct Wish {
+pub(crate) struct Wish {
     pub width: u32,
     /// A partition's id, or [`WHOLE`]. Anything else leaves the choice to the viewer.
     pub choice: String,
@@ -32,7 +32,7 @@ pub struct Wish {
 }
 
 /// Each is answered with a [`View`] as JSON.
-pub type Wishes = mpsc::Sender<(Wish, oneshot::Sender<String>)>;
+pub(crate) type Wishes = mpsc::Sender<(Wish, oneshot::Sender<String>)>;
 
 /// `page.js` has the same type.
 #[derive(Default, Serialize)]
@@ -53,7 +53,7 @@ struct View {
     script: String,
 }
 
-pub fn start(events: Events) -> Wishes {
+pub(crate) fn start(events: Events) -> Wishes {
     let (wishes, inbox): (Wishes, _) = mpsc::channel();
     thread::spawn(move || {
         let mut viewer = None;

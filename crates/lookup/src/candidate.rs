@@ -14,7 +14,7 @@ const SYMPTOMS: [&str; 5] = ["not", "fail", "stop", "slow", "down"];
 /// These change no question.
 const ANYWHERE: [&str; 2] = ["record", "topic"];
 
-pub struct Candidate {
+pub(crate) struct Candidate {
     pub section: Section,
     /// The entry, if the question is about a symptom such as a full disk.
     pub error: Option<&'static Error>,
@@ -27,7 +27,7 @@ pub struct Candidate {
 
 /// A pattern that a text has.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Match {
+pub(crate) struct Match {
     /// Whether the stored question and its answer account for all of the text.
     pub is_close: bool,
     pub score: usize,
@@ -35,7 +35,7 @@ pub struct Match {
     pub is_specific: bool,
 }
 
-pub static CANDIDATES: LazyLock<Vec<Candidate>> = LazyLock::new(|| {
+pub(crate) static CANDIDATES: LazyLock<Vec<Candidate>> = LazyLock::new(|| {
     let errors = catalogue::get().errors.iter().map(|error| (error.section, Some(error)));
     let answers = ANSWERS.into_iter().flat_map(sections).map(|section| (section, None));
     let part = |part: &str| part.split('/').flat_map(terms).collect();
@@ -50,23 +50,23 @@ pub static CANDIDATES: LazyLock<Vec<Candidate>> = LazyLock::new(|| {
 });
 
 impl Candidate {
-    pub fn question(&self, lang: Lang) -> &'static str {
+    pub(crate) fn question(&self, lang: Lang) -> &'static str {
         let mut questions = self.section.needed("question").split(" | ");
         questions.nth(lang as usize).expect("it is there in each language")
     }
 
     /// Its best pattern in a text. No definition is close to a text that `is_concrete`.
-    pub fn matches(&self, asked: &[Term], is_concrete: bool) -> Option<Match> {
+    pub(crate) fn matches(&self, asked: &[Term], is_concrete: bool) -> Option<Match> {
         self.patterns.iter().filter_map(|it| self.match_of(it, asked, is_concrete)).max()
     }
 
     /// The weight of the terms that a text shares with its question and its patterns.
-    pub fn overlap(&self, asked: &[Term]) -> usize {
+    pub(crate) fn overlap(&self, asked: &[Term]) -> usize {
         asked.iter().filter(|term| self.is_about(term)).map(Term::weight).sum()
     }
 
     /// The same for its answer.
-    pub fn mentions(&self, asked: &[Term]) -> usize {
+    pub(crate) fn mentions(&self, asked: &[Term]) -> usize {
         asked.iter().filter(|term| self.says.contains(term)).map(Term::weight).sum()
     }
 

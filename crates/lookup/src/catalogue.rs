@@ -32,19 +32,19 @@ static SHARED: Parts =
 const SOURCES: [&str; 3] = ["any", "broker", "metric"];
 const FIELDS: &str = "question asks en hans hant weight write causes checks example no-example";
 
-pub struct Catalogue {
+pub(crate) struct Catalogue {
     pub errors: Vec<Error>,
     /// Words that give a client away, whichever error is in their line.
     pub marks: Vec<(Option<Client>, &'static str)>,
 }
 
-pub fn get() -> &'static Catalogue {
+pub(crate) fn get() -> &'static Catalogue {
     static CATALOGUE: LazyLock<Catalogue> = LazyLock::new(read);
     &CATALOGUE
 }
 
 /// A heading, or a sentence that entries share.
-pub fn shared(id: &str) -> Sentence {
+pub(crate) fn shared(id: &str) -> Sentence {
     find(&SHARED, id).sentence()
 }
 

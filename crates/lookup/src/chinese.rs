@@ -13,7 +13,7 @@ static PAIRS: LazyLock<Vec<(char, char)>> = LazyLock::new(|| {
 /// Simplified forms that traditional texts have too.
 const OF_BOTH: &str = "制志系里布准占";
 
-pub fn simplified(c: char) -> char {
+pub(crate) fn simplified(c: char) -> char {
     PAIRS.iter().find(|pair| pair.0 == c).map_or(c, |pair| pair.1)
 }
 

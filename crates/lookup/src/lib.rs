@@ -1,7 +1,6 @@
 //! Kafka's errors and alerts: which ones a pasted text names, and what they mean. Questions in
 //! words get a short answer, or questions to choose from.
 //!
-//!
 //! The entries are data, in `catalogue/`, whose `README.md` has their format. Their texts are not
 //! in `highwater-words`, because the page loads those at its start.
 
@@ -19,7 +18,7 @@ mod unknown;
 mod vocabulary;
 mod words;
 
-pub use answer::{Answer, Check, Entry, Example, Headings, Said, lookup};
+pub use answer::{Answer, Check, Entry, Example, Headings, lookup};
 #[doc(hidden)]
 pub use answer::{Reply, ask};
 #[doc(hidden)]

@@ -36,7 +36,7 @@ struct Token<'a> {
 
 /// The text without what is surely a name, and with an unknown word for what may be one. Kafka's
 /// own settings, topics and terms stay as they are.
-pub fn without_names(text: &str) -> String {
+pub(crate) fn without_names(text: &str) -> String {
     let tokens = tokens(text);
     let at =
         |index: Option<usize>| index.and_then(|it| tokens.get(it).copied()).unwrap_or_default();

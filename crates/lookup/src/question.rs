@@ -12,7 +12,7 @@ use highwater_words::{Lang, is_ideograph};
 use std::cmp::Reverse;
 
 /// A longer text is no question.
-pub const CHARACTERS_MAX: usize = 2_000;
+pub(crate) const CHARACTERS_MAX: usize = 2_000;
 const CHOICES: usize = 3;
 /// So many known terms make a text one about Kafka, although it names none of Kafka's things.
 const KNOWN_MIN: usize = 2;
@@ -22,7 +22,7 @@ const CLAUSES_MAX: usize = 2;
 const BESIDE_SETTING_MAX: usize = 3;
 
 #[derive(Default)]
-pub struct Fit {
+pub(crate) struct Fit {
     pub question: Option<&'static str>,
     pub sentence: Option<String>,
     /// The entry for a symptom such as a full disk.
@@ -47,7 +47,7 @@ fn answer(candidate: &Candidate, lang: Lang) -> Fit {
 }
 
 /// The words of a log or of a file of settings would fit answers by chance.
-pub fn is_prose(text: &str) -> bool {
+pub(crate) fn is_prose(text: &str) -> bool {
     let is_sentence = |line: &&str| {
         line.contains(is_ideograph) || line.split_whitespace().count() > 3 && !line.contains('#')
     };
@@ -74,7 +74,7 @@ fn is_log_line(text: &str) -> bool {
         && text.split_whitespace().any(is_partition)
 }
 
-pub fn fit(written: &str, lang: Lang) -> Fit {
+pub(crate) fn fit(written: &str, lang: Lang) -> Fit {
     if let Some(chosen) = stored(written) {
         return answer(chosen, lang);
     }

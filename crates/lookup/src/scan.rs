@@ -23,7 +23,7 @@ const NAMED: [&str; 6] = ["topic", "partition", "group", "groupid", "clientid", 
 const NAME_WORDS_MAX: usize = 10;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Found {
+pub(crate) struct Found {
     pub error: &'static Error,
     pub client: Option<Client>,
     /// How many exceptions wrap it.
@@ -32,7 +32,7 @@ pub struct Found {
 }
 
 impl Found {
-    pub fn bare(error: &'static Error) -> Found {
+    pub(crate) fn bare(error: &'static Error) -> Found {
         Found { error, client: None, depth: 0, is_message: false }
     }
 
@@ -64,7 +64,7 @@ static INDEX: LazyLock<BTreeMap<String, Vec<Spelling>>> = LazyLock::new(|| {
 });
 
 /// Each entry once, the most telling first; among equals, the first in the text.
-pub fn scan(text: &str) -> Vec<Found> {
+pub(crate) fn scan(text: &str) -> Vec<Found> {
     let (mut all, mut depth) = (Vec::new(), 0);
     for line in plain(text).lines() {
         let words: Vec<Word> = words(line).collect();

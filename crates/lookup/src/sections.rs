@@ -4,23 +4,23 @@ use highwater_words::Lang;
 
 /// A sentence in each language, in the order of [`Lang`].
 #[derive(Clone, Copy, Debug)]
-pub struct Sentence([&'static str; 3]);
+pub(crate) struct Sentence([&'static str; 3]);
 
 impl Sentence {
-    pub fn get(self, lang: Lang) -> &'static str {
+    pub(crate) fn get(self, lang: Lang) -> &'static str {
         self.0[lang as usize]
     }
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Section {
+pub(crate) struct Section {
     pub id: &'static str,
     pub title: &'static str,
     pub body: &'static str,
 }
 
 /// What comes before the first section is a comment.
-pub fn sections(file: &'static str) -> impl Iterator<Item = Section> {
+pub(crate) fn sections(file: &'static str) -> impl Iterator<Item = Section> {
     file.split("\n[").skip(1).map(|text| {
         let (head, body) = text.split_once('\n').expect("a section has lines");
         let (id, title) = head.split_once(']').expect("an id is in brackets");
@@ -29,20 +29,20 @@ pub fn sections(file: &'static str) -> impl Iterator<Item = Section> {
 }
 
 impl Section {
-    pub fn lines(self) -> impl Iterator<Item = (&'static str, &'static str)> {
+    pub(crate) fn lines(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let lines = self.body.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
         lines.map(|line| line.split_once(' ').unwrap_or((line, "")))
     }
 
-    pub fn value(self, key: &str) -> Option<&'static str> {
+    pub(crate) fn value(self, key: &str) -> Option<&'static str> {
         self.lines().find(|line| line.0 == key).map(|line| line.1)
     }
 
-    pub fn needed(self, key: &str) -> &'static str {
+    pub(crate) fn needed(self, key: &str) -> &'static str {
         self.value(key).unwrap_or_else(|| panic!("[{}] lacks `{key}`", self.id))
     }
 
-    pub fn sentence(self) -> Sentence {
+    pub(crate) fn sentence(self) -> Sentence {
         Sentence(["en", "hans", "hant"].map(|key| self.needed(key)))
     }
 }

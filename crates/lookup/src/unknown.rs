@@ -11,7 +11,7 @@ const DEPTH_MAX: usize = 16;
 const RISKY: [&str; 6] = ["jaas", "login", "passw", "secret", "token", "credential"];
 
 /// Of the first stack trace whose innermost exception has no entry, or only that of a wrapper.
-pub fn quote(text: &str) -> Option<String> {
+pub(crate) fn quote(text: &str) -> Option<String> {
     let mut innermost: Vec<&str> = Vec::new();
     // `\n` ends a line within a string of JSON, but not within a path of Windows.
     let end = |line: &str| if line.contains('"') { "\\n" } else { "\n" };

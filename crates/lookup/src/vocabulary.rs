@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 const PHRASE_PIECES_MAX: usize = 5;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Term {
+pub(crate) struct Term {
     /// The first word of its line in the vocabulary, or else its own stem.
     name: String,
     pub kind: Kind,
@@ -17,7 +17,7 @@ pub struct Term {
 
 /// Its section of the vocabulary.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Kind {
+pub(crate) enum Kind {
     Filler,
     Task,
     Thing,
@@ -28,12 +28,12 @@ pub enum Kind {
 }
 
 impl Term {
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         &self.name
     }
 
     /// How much it says about the subject of a question.
-    pub fn weight(&self) -> usize {
+    pub(crate) fn weight(&self) -> usize {
         match self.kind {
             // Most Chinese words have two characters.
             Kind::Unknown if !self.name.is_ascii() => 1,
@@ -63,27 +63,27 @@ static PHRASES: LazyLock<BTreeMap<String, Term>> = LazyLock::new(|| {
     phrases
 });
 
-pub fn weight(terms: &[Term]) -> usize {
+pub(crate) fn weight(terms: &[Term]) -> usize {
     terms.iter().map(Term::weight).sum()
 }
 
-pub fn is_phrase(text: &str) -> bool {
+pub(crate) fn is_phrase(text: &str) -> bool {
     PHRASES.contains_key(&pieces(text).join(" "))
 }
 
 /// Whether it is a phrase or a part of one, as `in-sync` is.
-pub fn is_within_phrase(text: &str) -> bool {
+pub(crate) fn is_within_phrase(text: &str) -> bool {
     let part = format!(" {} ", pieces(text).join(" "));
     PHRASES.keys().any(|phrase| format!(" {phrase} ").contains(&part))
 }
 
 /// Whether it asks how to do something, or what is wrong.
-pub fn has_task(text: &str) -> bool {
+pub(crate) fn has_task(text: &str) -> bool {
     all_terms(text).iter().any(|term| term.kind == Kind::Task)
 }
 
 /// Each term of a text once, without fillers and numbers. The longest phrase counts.
-pub fn terms(text: &str) -> Vec<Term> {
+pub(crate) fn terms(text: &str) -> Vec<Term> {
     all_terms(text).into_iter().filter(|term| term.kind > Kind::Task).collect()
 }
 

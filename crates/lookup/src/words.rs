@@ -19,7 +19,7 @@ const TRANSLATED: [(&str, &[&str]); 12] = [
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Word<'a> {
+pub(crate) struct Word<'a> {
     /// ASCII letters, digits and `_`.
     pub text: &'a str,
     /// A colon or closing bracket after it. These tell `Local: Timed out` and
@@ -29,7 +29,7 @@ pub struct Word<'a> {
 
 /// The text in lower case, without a terminal's colours, and with the line ends and tabs that JSON
 /// has escaped. Everything outside ASCII separates words, unless it is [`TRANSLATED`].
-pub fn plain(text: &str) -> String {
+pub(crate) fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     let mut rest = text.as_bytes();
     while let [first, after @ ..] = rest {
@@ -57,7 +57,7 @@ pub fn plain(text: &str) -> String {
 }
 
 /// The words of a line of [`plain`] text.
-pub fn words(line: &str) -> impl Iterator<Item = Word<'_>> {
+pub(crate) fn words(line: &str) -> impl Iterator<Item = Word<'_>> {
     let separates = |c: char| !c.is_ascii_alphanumeric() && c != '_';
     let words = line.split_inclusive(separates).map(move |piece| Word {
         text: piece.trim_end_matches(separates),
@@ -68,30 +68,30 @@ pub fn words(line: &str) -> impl Iterator<Item = Word<'_>> {
 
 /// A spelling: runs of words, with a gap between each two.
 #[derive(Debug)]
-pub struct Pattern(Vec<Vec<(String, Option<char>)>>);
+pub(crate) struct Pattern(Vec<Vec<(String, Option<char>)>>);
 
 impl Pattern {
-    pub fn new(spelling: &str) -> Pattern {
+    pub(crate) fn new(spelling: &str) -> Pattern {
         let own = |word: Word| (word.text.to_owned(), word.sign.filter(|sign| *sign != '-'));
         let run = |run| words(run).map(own).collect();
         Pattern(plain(spelling).split('*').map(run).collect())
     }
 
-    pub fn first_word(&self) -> &str {
+    pub(crate) fn first_word(&self) -> &str {
         &self.0[0][0].0
     }
 
     /// The number of its words before the first gap.
-    pub fn lead(&self) -> usize {
+    pub(crate) fn lead(&self) -> usize {
         self.0[0].len()
     }
 
     /// The number of its words.
-    pub fn size(&self) -> usize {
+    pub(crate) fn size(&self) -> usize {
         self.0.iter().map(Vec::len).sum()
     }
 
-    pub fn starts(&self, mut words: &[Word]) -> bool {
+    pub(crate) fn starts(&self, mut words: &[Word]) -> bool {
         for (index, run) in self.0.iter().enumerate() {
             let fits = |there: &[Word]| {
                 let mut pairs = run.iter().zip(there);

@@ -38,7 +38,7 @@ impl Admin {
         }
     }
 
-    pub fn step(&mut self, input: Input, out: &mut Outbox) {
+    pub(crate) fn step(&mut self, input: Input, out: &mut Outbox) {
         let now = out.now();
         match input {
             Input::Command(Command::Admin(request)) => {
@@ -74,7 +74,7 @@ impl Admin {
     }
 
     /// When it gives a try or a call up, or tries again.
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         let call = self.calls.front();
         call.map_or(Time::NEVER, |(_, deadline)| self.requester.next_timeout().min(*deadline))
     }

@@ -38,7 +38,7 @@ mod waits;
 mod zookeeper;
 
 pub use handlers::Pace;
-pub use lifecycle::BrokerState;
+pub(crate) use lifecycle::BrokerState;
 pub use recovery::Recovery;
 pub(crate) use requester::Requester;
 pub use space::Space;
@@ -345,7 +345,7 @@ impl Broker {
             .collect()
     }
 
-    pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
+    pub(crate) fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Message(envelope) => self.receive(envelope, out),
             other => self.take_seldom(other, out),
@@ -373,7 +373,7 @@ impl Broker {
         }
     }
 
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         self.timers.next_timeout()
     }
 

@@ -12,17 +12,16 @@ mod network;
 mod updater;
 mod waits;
 
-pub use backoff::ExponentialBackoff;
-pub use metadata::Metadata;
-pub use network::{Answer, LostRequest, NetworkClient, NetworkConfig};
+pub(crate) use backoff::ExponentialBackoff;
+pub(crate) use network::{Answer, LostRequest, NetworkClient, NetworkConfig};
 
 /// A broker, by its place in a client's table of connections; it never changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct BrokerIndex(u16);
+pub(crate) struct BrokerIndex(u16);
 
 impl BrokerIndex {
     /// The place, for the client's own tables by broker.
-    pub fn position(self) -> usize {
+    pub(crate) fn position(self) -> usize {
         usize::from(self.0)
     }
 }

@@ -131,7 +131,7 @@ impl Consumer {
         own.map(|p| (p.id, p.position.offset)).collect()
     }
 
-    pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
+    pub(crate) fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         if let Some(output) = &mut self.output {
             let is_its = match input {
                 Input::Message(Envelope { connection, .. }) | Input::Disconnected(connection) => {
@@ -169,7 +169,7 @@ impl Consumer {
         self.run(out);
     }
 
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         let output = self.output.as_ref().map_or(Time::NEVER, |it| it.next_timeout());
         self.timers.next_timeout().min(self.network.next_timeout()).min(output)
     }

@@ -78,7 +78,7 @@ pub struct Subscription {
 }
 
 impl Subscription {
-    pub fn partitions(self) -> impl Iterator<Item = PartitionId> {
+    pub(crate) fn partitions(self) -> impl Iterator<Item = PartitionId> {
         (self.first.0..self.first.0 + self.count).map(PartitionId)
     }
 }

@@ -128,11 +128,11 @@ impl Outbox {
     }
 
     /// The time of this step.
-    pub fn now(&self) -> Time {
+    pub(crate) fn now(&self) -> Time {
         self.now
     }
 
-    pub fn cause(&self) -> FactId {
+    pub(crate) fn cause(&self) -> FactId {
         self.cause
     }
 
@@ -155,12 +155,12 @@ impl Outbox {
     }
 
     /// Tells what happened; it becomes the cause of what follows in this step.
-    pub fn emit(&mut self, event: Event) -> FactId {
+    pub(crate) fn emit(&mut self, event: Event) -> FactId {
         self.emit_because(event, self.cause)
     }
 
     /// Tells what happened and why; it becomes the cause of what follows in this step.
-    pub fn emit_because(&mut self, event: Event, cause: FactId) -> FactId {
+    pub(crate) fn emit_because(&mut self, event: Event, cause: FactId) -> FactId {
         let id = FactId(self.next_fact);
         self.next_fact += 1;
         self.events.push((cause, event));
@@ -169,29 +169,29 @@ impl Outbox {
     }
 
     /// Returns to an earlier cause, after the events of one branch of the step.
-    pub fn resume(&mut self, cause: FactId) {
+    pub(crate) fn resume(&mut self, cause: FactId) {
         self.cause = cause;
     }
 
     /// Sends `envelope`. A node that sends to itself takes it back with [`Outbox::take_local`].
     #[inline(always)] // the message is made where it is to lie
-    pub fn send(&mut self, envelope: Envelope) {
+    pub(crate) fn send(&mut self, envelope: Envelope) {
         let Outbox { now: sent, cause, .. } = *self;
         let slot = self.messages.insert(OutgoingMessage { sent, cause, envelope });
         self.orders.push(Order::Send(slot));
     }
 
-    pub fn close(&mut self, connection: Connection) {
+    pub(crate) fn close(&mut self, connection: Connection) {
         self.orders.push(Order::Close(connection, self.cause));
     }
 
-    pub fn exit(&mut self) {
+    pub(crate) fn exit(&mut self) {
         self.orders.push(Order::Exit(self.cause));
     }
 
     /// Takes the next message that the node of this step has sent to itself; what caused it is the
     /// cause of what follows.
-    pub fn take_local(&mut self) -> Option<Envelope> {
+    pub(crate) fn take_local(&mut self) -> Option<Envelope> {
         let is_local = |Connection { client, server, .. }| client == server;
         let (at, slot) = self.orders.iter().enumerate().find_map(|(at, order)| match *order {
             Order::Send(slot) if is_local(self.messages.get(slot).envelope.connection) => {
@@ -213,7 +213,7 @@ impl Outbox {
         })
     }
 
-    pub fn partition_changed(&mut self, change: PartitionChange) {
+    pub(crate) fn partition_changed(&mut self, change: PartitionChange) {
         let partition = change.partition;
         self.changes.push(change);
         self.emit(Event::PartitionChanged { partition, change: 0 });

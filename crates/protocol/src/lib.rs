@@ -19,12 +19,12 @@
 
 pub mod admin;
 pub mod broker;
-pub mod client;
+mod client;
 pub mod config;
 pub mod consumer;
 pub mod controller;
-pub mod error_code;
-pub mod event;
+mod error_code;
+mod event;
 pub mod group;
 pub mod hint;
 pub mod internal;
@@ -44,10 +44,10 @@ pub mod raft;
 pub mod random;
 pub mod slab;
 pub mod time;
-pub mod timer;
+mod timer;
 pub mod topic;
 pub mod transaction;
-pub mod types;
+mod types;
 pub mod wait;
 pub mod zookeeper;
 

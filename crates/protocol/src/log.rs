@@ -12,13 +12,15 @@ mod unified;
 mod validator;
 
 pub use contents::Contents;
-pub use leader_epoch_cache::LeaderEpochCache;
-pub use producer_state::{ProducerStates, SequenceCheck};
+pub(crate) use leader_epoch_cache::LeaderEpochCache;
+pub(crate) use producer_state::ProducerStates;
+pub(crate) use producer_state::SequenceCheck;
 pub use records::Records;
 pub use segments::Retention;
 pub(crate) use segments::Segments;
 pub use unified::UnifiedLog;
-pub use validator::{BatchSummary, Defect, Summaries};
+pub(crate) use validator::Summaries;
+pub use validator::{BatchSummary, Defect};
 pub(crate) use validator::{Stamp, Validator};
 
 /// Records whose values and sequences are numbered like their offsets.

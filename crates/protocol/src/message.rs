@@ -72,7 +72,12 @@ pub struct Connection {
 impl Connection {
     /// The first connection that process number `incarnation` of the client opens for this. Each
     /// process can open 65,536 before their names could repeat those of the next process.
-    pub fn first(client: NodeId, server: NodeId, channel: Channel, incarnation: u32) -> Connection {
+    pub(crate) fn first(
+        client: NodeId,
+        server: NodeId,
+        channel: Channel,
+        incarnation: u32,
+    ) -> Connection {
         Connection { client, server, channel, thread: 0, generation: incarnation << 16 }
     }
 
@@ -265,7 +270,7 @@ impl Envelope {
     }
 
     #[inline(always)]
-    pub fn id(&self) -> RequestId {
+    pub(crate) fn id(&self) -> RequestId {
         RequestId { connection: self.connection, correlation: self.correlation }
     }
 

@@ -104,7 +104,7 @@ impl PartitionRegistration {
     }
 
     /// Whether the first assigned replica leads.
-    pub fn has_preferred_leader(&self) -> bool {
+    pub(crate) fn has_preferred_leader(&self) -> bool {
         self.leader.is_some() && self.leader == self.replicas.first().copied()
     }
 
@@ -115,7 +115,7 @@ impl PartitionRegistration {
     }
 
     /// Asserts, in debug builds, what holds after every change (I16, I17).
-    pub fn assert_invariants(&self) {
+    pub(crate) fn assert_invariants(&self) {
         let unique = |ids: &[NodeId]| ids.iter().enumerate().all(|(i, id)| !ids[..i].contains(id));
         let ascending = |ids: &[NodeId]| ids.is_sorted_by(|a, b| a < b);
         let assigned = |ids: &[NodeId]| ids.iter().all(|id| self.replicas.contains(id));
@@ -150,7 +150,7 @@ pub struct BrokerRegistration {
 pub const LOG_DIRS_MAX: usize = 8;
 
 /// A replica whose broker has not said yet where it keeps it (Kafka: `DirectoryId.UNASSIGNED`).
-pub const UNASSIGNED_DIRECTORY: u32 = 0;
+pub(crate) const UNASSIGNED_DIRECTORY: u32 = 0;
 
 /// Identities of a broker's online log directories (KIP-858), in the order of `log.dirs`.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
@@ -177,7 +177,7 @@ impl Directories {
 
     /// Where a new replica goes as far as the controller can tell: the only directory there is;
     /// with several the broker chooses (`ClusterControlManager.defaultDir`).
-    pub fn default_for_replicas(&self) -> u32 {
+    pub(crate) fn default_for_replicas(&self) -> u32 {
         match self.count {
             1 => self.ids[0],
             _ => UNASSIGNED_DIRECTORY,
@@ -236,7 +236,7 @@ pub enum MetadataRecord {
 
 impl MetadataRecord {
     /// The partition whose registration this record creates or changes.
-    pub fn partition(&self) -> Option<PartitionId> {
+    pub(crate) fn partition(&self) -> Option<PartitionId> {
         match self {
             MetadataRecord::Partition(id, _) | MetadataRecord::PartitionChange(id, _) => Some(*id),
             _ => None,
@@ -300,7 +300,7 @@ pub struct MetadataImage {
 }
 
 impl MetadataImage {
-    pub fn apply(&mut self, record: &MetadataRecord) {
+    pub(crate) fn apply(&mut self, record: &MetadataRecord) {
         self.offset += 1;
         match record {
             MetadataRecord::RegisterBroker(broker)
@@ -449,7 +449,7 @@ impl MetadataImage {
         self.partitions.get(usize::from(partition.0))?.as_ref()
     }
 
-    pub fn partitions_where(
+    pub(crate) fn partitions_where(
         &self,
         holds: impl Fn(&PartitionRegistration) -> bool,
     ) -> Vec<PartitionId> {

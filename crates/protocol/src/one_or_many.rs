@@ -21,7 +21,7 @@ impl<T> Default for OneOrMany<T> {
 
 impl<T> OneOrMany<T> {
     /// Passes on no reference, so that the compiler can write list and element in place.
-    pub fn push(&mut self, element: T) {
+    pub(crate) fn push(&mut self, element: T) {
         *self = match core::mem::take(self) {
             OneOrMany::Many(none) if none.capacity() == 0 => OneOrMany::One(element),
             OneOrMany::One(first) => {
@@ -36,7 +36,7 @@ impl<T> OneOrMany<T> {
         };
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         *self = OneOrMany::default();
     }
 }

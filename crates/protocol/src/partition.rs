@@ -8,10 +8,12 @@ mod leader;
 mod remote_replica;
 
 pub use fetch::FollowerFetch;
-pub use follower::TruncationStep;
-pub use isr::{IsrAnswer, IsrState};
-pub use leader::{Appended, LeaderState};
-pub use remote_replica::RemoteReplica;
+pub(crate) use follower::TruncationStep;
+pub use isr::IsrAnswer;
+pub(crate) use isr::IsrState;
+pub use leader::Appended;
+pub(crate) use leader::LeaderState;
+pub(crate) use remote_replica::RemoteReplica;
 
 use crate::config::Features;
 use crate::log::{Retention, UnifiedLog};
@@ -92,7 +94,7 @@ impl Partition {
     }
 
     /// Who leads, for hints to clients (KIP-951).
-    pub fn leader_and_epoch(&self) -> LeaderAndEpoch {
+    pub(crate) fn leader_and_epoch(&self) -> LeaderAndEpoch {
         LeaderAndEpoch { leader: self.leader, leader_epoch: self.leader_epoch }
     }
 
@@ -152,7 +154,7 @@ impl Partition {
     }
 
     /// After an append: whether it was flushed at once (`flush.messages`).
-    pub fn note_flush(&mut self, now: Time) {
+    pub(crate) fn note_flush(&mut self, now: Time) {
         if self.log.flushed_offset() == self.log.log_end_offset() {
             self.flushed_at = now;
         }
@@ -167,7 +169,7 @@ impl Partition {
     }
 
     /// Checked after every change of role and in tests.
-    pub fn assert_invariants(&self) {
+    pub(crate) fn assert_invariants(&self) {
         if let Some(leading) = &self.leading {
             leading.assert_invariants();
             assert!(self.leader_epoch >= 0, "a leader has an epoch");

@@ -155,7 +155,7 @@ impl Producer {
         self
     }
 
-    pub fn id(&self) -> NodeId {
+    pub(crate) fn id(&self) -> NodeId {
         self.network.id
     }
 
@@ -178,7 +178,7 @@ impl Producer {
         batches.chain(blocked)
     }
 
-    pub fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
+    pub(crate) fn step(&mut self, input: &Input<&Envelope>, out: &mut Outbox) {
         match input {
             Input::Start | Input::Timeout => {}
             Input::Message(envelope) => {
@@ -225,7 +225,7 @@ impl Producer {
         }
     }
 
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         self.timers.next_timeout().min(self.network.next_timeout())
     }
 

@@ -11,8 +11,9 @@ mod message;
 mod requests;
 mod responses;
 
-pub use log::{Batch, ReplicatedLog};
-pub use message::{RaftAnswer, RaftRequest, RaftResponse};
+pub use log::Batch;
+pub(crate) use log::ReplicatedLog;
+pub(crate) use message::{RaftAnswer, RaftRequest, RaftResponse};
 
 use crate::broker::Requester;
 use crate::config::{ControllerConfig, Features};
@@ -107,7 +108,7 @@ pub(crate) struct RaftClient {
 impl RaftClient {
     /// A voter that has been running for long: `leader` leads in the log's last epoch, and
     /// everything is committed. `voters` are all voters, this one included.
-    pub fn running(
+    pub(crate) fn running(
         id: NodeId,
         voters: &[NodeId],
         leader: NodeId,
@@ -142,7 +143,7 @@ impl RaftClient {
     }
 
     /// A new process on the disk of this one (`QuorumState.initialize`, R6.67).
-    pub fn restart(mut self, now: Time) -> RaftClient {
+    pub(crate) fn restart(mut self, now: Time) -> RaftClient {
         self.high_watermark = None;
         self.held.clear();
         self.errands.clear();
@@ -169,7 +170,7 @@ impl RaftClient {
         self
     }
 
-    pub fn role(&self) -> RaftRole {
+    pub(crate) fn role(&self) -> RaftRole {
         match self.state {
             State::Unattached { .. } => RaftRole::Unattached,
             State::Prospective { .. } => RaftRole::Prospective,
@@ -181,27 +182,27 @@ impl RaftClient {
     }
 
     /// Whether there are no other voters.
-    pub fn is_alone(&self) -> bool {
+    pub(crate) fn is_alone(&self) -> bool {
         self.peers.is_empty()
     }
 
-    pub fn is_leader(&self) -> bool {
+    pub(crate) fn is_leader(&self) -> bool {
         self.role() == RaftRole::Leader
     }
 
     /// Whether it leads and everything that earlier leaders have committed is committed here too,
     /// so that what the log is about may take up its work (`maybeFireLeaderChange`).
-    pub fn has_taken_over(&self) -> bool {
+    pub(crate) fn has_taken_over(&self) -> bool {
         matches!(&self.state, State::Leader(leading)
             if self.high_watermark.is_some_and(|known| known > leading.epoch_start))
     }
 
-    pub fn take_errands(&mut self) -> Vec<Errand> {
+    pub(crate) fn take_errands(&mut self) -> Vec<Errand> {
         std::mem::take(&mut self.errands)
     }
 
     /// Writes records as the leader. Returns whether it is one: nothing is written if not.
-    pub fn append(&mut self, now: Time, records: Vec<WrittenRecord>) -> bool {
+    pub(crate) fn append(&mut self, now: Time, records: Vec<WrittenRecord>) -> bool {
         let leads = self.is_leader();
         if leads && !records.is_empty() {
             self.log.append(self.epoch, records);
@@ -212,7 +213,7 @@ impl RaftClient {
     }
 
     /// When [`RaftClient::poll`] is due next.
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         let own = match &self.state {
             State::Unattached { until }
             | State::Prospective { until, .. }
@@ -229,7 +230,7 @@ impl RaftClient {
     }
 
     /// Does whatever is due: elections, requests, overdue answers (`KafkaRaftClient.poll`).
-    pub fn poll(&mut self, now: Time) {
+    pub(crate) fn poll(&mut self, now: Time) {
         for peer in &mut self.peers {
             if peer.is_overdue(now) {
                 self.errands.push(Errand::Close(peer.connection));
@@ -245,7 +246,7 @@ impl RaftClient {
 
     /// The connection to a voter is gone, and with it what it was asked. The next request waits,
     /// longer after each failure.
-    pub fn disconnected(&mut self, now: Time, connection: Connection) {
+    pub(crate) fn disconnected(&mut self, now: Time, connection: Connection) {
         if let Some(peer) = self.peers.iter_mut().find(|peer| peer.connection == connection) {
             let pause = Micros(RECONNECT_BACKOFF.0 << peer.failures.min(10));
             peer.disconnected(now, pause.min(RECONNECT_BACKOFF_MAX));
@@ -279,7 +280,7 @@ impl RaftClient {
     }
 
     /// When a follower gives its leader up.
-    pub fn follower_timeout(&self) -> Option<Timeout> {
+    pub(crate) fn follower_timeout(&self) -> Option<Timeout> {
         let State::Follower { until, .. } = self.state else { return None };
         Some(Timeout::until("controller.quorum.fetch.timeout.ms", self.fetch_timeout(), until))
     }

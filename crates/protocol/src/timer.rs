@@ -18,7 +18,7 @@ pub(crate) use timers;
 
 /// A fixed table of timers, indexed by an enum's discriminant.
 #[derive(Clone, Debug)]
-pub struct TimerTable<const N: usize> {
+pub(crate) struct TimerTable<const N: usize> {
     expires: [Time; N],
     /// Invariant: the earliest of `expires`. Asked for after every step, which mostly sets nothing.
     earliest: Time,
@@ -31,7 +31,7 @@ impl<const N: usize> Default for TimerTable<N> {
 }
 
 impl<const N: usize> TimerTable<N> {
-    pub fn set(&mut self, slot: usize, at: Time) {
+    pub(crate) fn set(&mut self, slot: usize, at: Time) {
         let before = core::mem::replace(&mut self.expires[slot], at);
         if at <= self.earliest {
             self.earliest = at;
@@ -46,25 +46,25 @@ impl<const N: usize> TimerTable<N> {
     }
 
     /// Sets `slot` to expire at `at` unless it expires earlier already.
-    pub fn set_earliest(&mut self, slot: usize, at: Time) {
+    pub(crate) fn set_earliest(&mut self, slot: usize, at: Time) {
         if unlikely(at < self.expires[slot]) {
             self.set(slot, at);
         }
     }
 
-    pub fn stop(&mut self, slot: usize) {
+    pub(crate) fn stop(&mut self, slot: usize) {
         if self.expires[slot] != Time::NEVER {
             self.set(slot, Time::NEVER);
         }
     }
 
     /// When `slot` expires; [`Time::NEVER`] if it is not set.
-    pub fn get(&self, slot: usize) -> Time {
+    pub(crate) fn get(&self, slot: usize) -> Time {
         self.expires[slot]
     }
 
     /// Takes one expired slot at `now`, the earliest first, lower slots first among equals.
-    pub fn pop_expired(&mut self, now: Time) -> Option<usize> {
+    pub(crate) fn pop_expired(&mut self, now: Time) -> Option<usize> {
         if self.earliest > now {
             return None;
         }
@@ -74,7 +74,7 @@ impl<const N: usize> TimerTable<N> {
     }
 
     /// When the next slot expires; [`Time::NEVER`] if none is set.
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         self.earliest
     }
 }

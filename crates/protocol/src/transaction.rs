@@ -63,7 +63,7 @@ pub enum TransactionState {
 
 impl TransactionState {
     /// Kafka's number of the state.
-    pub fn code(self) -> u32 {
+    pub(crate) fn code(self) -> u32 {
         match self {
             Self::Empty => 0,
             Self::Ongoing => 1,

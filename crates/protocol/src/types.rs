@@ -36,7 +36,7 @@ pub type PartitionEpoch = i32;
 /// registered yet.
 pub type BrokerEpoch = i64;
 /// This incarnation has not registered yet.
-pub const NO_BROKER_EPOCH: BrokerEpoch = -1;
+pub(crate) const NO_BROKER_EPOCH: BrokerEpoch = -1;
 
 /// How many acknowledgements a producer asks for. One byte, so that an event stays at 16.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -59,7 +59,7 @@ impl Acks {
     }
 
     /// A small number that stands for it in digests: 0, 1, 2 for all, then the others.
-    pub const fn code(self) -> u8 {
+    pub(crate) const fn code(self) -> u8 {
         match self.0 {
             -1 => 2,
             count @ (0 | 1) => count as u8,
@@ -161,7 +161,7 @@ impl RecordBatch {
     }
 
     /// Sequence number of the last record, wrapping from 2^31-1 to 0; -1 without idempotence.
-    pub fn last_sequence(&self) -> i32 {
+    pub(crate) fn last_sequence(&self) -> i32 {
         sequence_after(self.base_sequence, i64::from(self.count) - 1)
     }
 
@@ -193,14 +193,14 @@ impl RecordBatch {
     }
 
     /// Size in bytes: the records and the batch's header of 61 bytes.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let header = if self.continues_batch { 0 } else { BATCH_OVERHEAD };
         u64::from(self.count) * u64::from(self.record_size) + u64::from(header)
     }
 }
 
 /// The sequence number `by` records after `sequence`, wrapping from 2^31-1 to 0; -1 stays -1.
-pub fn sequence_after(sequence: i32, by: i64) -> i32 {
+pub(crate) fn sequence_after(sequence: i32, by: i64) -> i32 {
     if sequence < 0 { -1 } else { (i64::from(sequence) + by) as i32 & i32::MAX }
 }
 

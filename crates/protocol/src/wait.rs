@@ -226,7 +226,7 @@ pub struct Timeout {
 }
 
 impl Timeout {
-    pub fn until(setting: &'static str, length: Micros, due: Time) -> Timeout {
+    pub(crate) fn until(setting: &'static str, length: Micros, due: Time) -> Timeout {
         Timeout { setting, length, since: Time(due.0.saturating_sub(length.0)), due }
     }
 
@@ -286,7 +286,7 @@ impl Wait {
     }
 
     /// The same, whichever partitions they are about.
-    pub fn is_like(&self, other: &Wait) -> bool {
+    fn is_like(&self, other: &Wait) -> bool {
         (self.kind, self.node, &self.peers) == (other.kind, other.node, &other.peers)
     }
 

@@ -104,7 +104,7 @@ impl ZooKeeper {
         &self.sessions.sessions
     }
 
-    pub fn step(&mut self, input: Input, out: &mut Outbox) {
+    pub(crate) fn step(&mut self, input: Input, out: &mut Outbox) {
         match input {
             // After a crash everything was on disk, sessions too, and each has its whole timeout
             // before it again.
@@ -116,7 +116,7 @@ impl ZooKeeper {
         }
     }
 
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         self.sessions.next_expiry()
     }
 

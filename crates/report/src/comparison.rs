@@ -37,7 +37,7 @@ pub struct ComparisonReport {
 /// A replication scheme under the same failures.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct SchemeReport {
+pub(crate) struct SchemeReport {
     /// A stable word, such as `majority-quorum`.
     id: String,
     /// Name of the scheme.

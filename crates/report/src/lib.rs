@@ -27,31 +27,20 @@ mod why;
 mod words;
 mod zookeeper;
 
-pub use advice::{AdviceReport, ChangedSettingReport, HarmReport, PriceReport, TrialReport};
-pub use causes::{CauseReport, CauseSettingReport, PieceReport, SeedsReport};
-pub use comparison::{ComparisonReport, SchemeReport};
-pub use diagnostic::{Collection, DiagnosticReport, PresetReport, SourceReport};
-pub use groups::{
-    ConsumerGroupReport, GroupPartitionReport, MemberFailureReport, OffsetsReport, RepeatReport,
-    RewindReport, SkipReport,
-};
+pub use advice::AdviceReport;
+pub(crate) use causes::CauseReport;
+pub use comparison::ComparisonReport;
+pub use diagnostic::{DiagnosticReport, PresetReport};
+pub(crate) use groups::ConsumerGroupReport;
 pub use metrics::MetricReport;
-pub use records::{
-    Answer, AvailabilityReport, CopyReport, CutKind, CutReport, ElectionReport, Fate,
-    LatencyReport, ReadReport, RecordsReport,
+pub use records::{Answer, AvailabilityReport, Fate};
+pub(crate) use records::{ElectionReport, LatencyReport, RecordsReport};
+pub(crate) use transactions::{OutputReport, TransactionResult, TransactionsReport};
+pub(crate) use verdict::{
+    DivergenceReport, OutagesReport, PartsReport, RiskReport, UnfinishedReport,
 };
-pub use transactions::{OutputReport, TransactionResult, TransactionsReport};
-pub use verdict::{
-    DivergenceReport, OutagesReport, PartReport, PartitionOutagesReport, PartsReport, RiskReport,
-    UnfinishedReport,
-};
-pub use why::{
-    ExplanationKind, ExplanationReport, LinkReport, ReasonReport, SettingReport, WhyReport,
-};
-pub use zookeeper::{
-    ControllerReport, SessionEnd, SessionReport, SessionStateReport, ZooKeeperReport,
-    ZooKeeperStateReport,
-};
+pub use why::WhyReport;
+pub(crate) use zookeeper::{ZooKeeperReport, ZooKeeperStateReport};
 
 pub use guarantee::GuaranteeReport;
 use highwater_explain::headline::Tone;

@@ -124,7 +124,7 @@ impl Metric {
     }
 
     /// Whether each broker has one of its own; else it is the controller's.
-    pub fn is_of_brokers(&self) -> bool {
+    pub(crate) fn is_of_brokers(&self) -> bool {
         self.what <= MetricValue::OfflineDirs
     }
 }

@@ -4,7 +4,7 @@ mod kind;
 mod phases;
 mod story;
 
-pub use kind::ExplanationKind;
+pub(crate) use kind::ExplanationKind;
 use phases::PhaseReport;
 use story::StoryReport;
 
@@ -128,7 +128,7 @@ impl WhyReport {
 
 impl ExplanationReport {
     /// An explanation in words.
-    pub fn new(explanation: &Explanation, sentences: &Sentences) -> ExplanationReport {
+    fn new(explanation: &Explanation, sentences: &Sentences) -> ExplanationReport {
         let Subject { time, until, fact, partition, what } = &explanation.subject;
         let partition = partition.map(|partition| sentences.names().partition(partition));
         let links = explanation.references().into_iter();

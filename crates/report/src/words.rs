@@ -8,7 +8,7 @@ use serde::Serialize;
 #[derive(Serialize)]
 #[serde(remote = "highwater_sim::Process", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum ProcessWord {
+pub(crate) enum ProcessWord {
     Running,
     Starting,
     Paused,
@@ -20,7 +20,7 @@ pub enum ProcessWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_protocol::LeaderRecoveryState", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum Recovery {
+pub(crate) enum Recovery {
     Recovered,
     Recovering,
 }
@@ -29,7 +29,7 @@ pub enum Recovery {
 #[derive(Serialize)]
 #[serde(remote = "highwater_sim::ledger::Presence", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum PresenceWord {
+pub(crate) enum PresenceWord {
     InLog,
     Possible,
     Gone,
@@ -41,7 +41,7 @@ pub enum PresenceWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_scenario::Lang")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum Language {
+pub(crate) enum Language {
     #[serde(rename = "en")]
     En,
     #[serde(rename = "zh-Hans")]
@@ -54,7 +54,7 @@ pub enum Language {
 #[derive(Serialize)]
 #[serde(remote = "highwater_scenario::Severity", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum SeverityWord {
+pub(crate) enum SeverityWord {
     Error,
     Warning,
 }
@@ -63,7 +63,7 @@ pub enum SeverityWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_scenario::presets::Group", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Heading"))]
-pub enum GroupWord {
+pub(crate) enum GroupWord {
     Start,
     Lost,
     Stopped,
@@ -78,7 +78,7 @@ pub enum GroupWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_explain::counterfactual::HarmKind", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum HarmWord {
+pub(crate) enum HarmWord {
     Lost,
     Duplicated,
     Failed,
@@ -115,7 +115,7 @@ pub enum HarmWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_sim::ledger::SkipCause", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum SkipCauseWord {
+pub(crate) enum SkipCauseWord {
     Replaced,
     Retention,
     NoCommit,
@@ -126,7 +126,7 @@ pub enum SkipCauseWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_explain::counterfactual::Helps", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum HelpsWord {
+pub(crate) enum HelpsWord {
     Fully,
     Partly,
     Not,
@@ -136,7 +136,7 @@ pub enum HelpsWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_explain::headline::Tone", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum ToneWord {
+pub(crate) enum ToneWord {
     Good,
     Fair,
     Bad,
@@ -147,7 +147,7 @@ pub enum ToneWord {
 #[derive(Serialize)]
 #[serde(remote = "highwater_sim::ledger::DependsOn", rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum DependsOnWord {
+pub(crate) enum DependsOnWord {
     Election,
     Operator,
     Delivery,

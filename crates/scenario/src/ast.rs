@@ -80,7 +80,7 @@ impl Setting {
         settings.iter().find(|setting| setting.key.value == key)
     }
 
-    pub fn span(&self) -> Span {
+    pub(crate) fn span(&self) -> Span {
         self.key.span.to(self.value.span)
     }
 }
@@ -99,17 +99,17 @@ impl Value {
     }
 
     /// What stands in it, if it is a list.
-    pub fn items(&self) -> &[Spanned<Value>] {
+    pub(crate) fn items(&self) -> &[Spanned<Value>] {
         if let Value::List(items) = self { items } else { &[] }
     }
 
     /// Whether there are lists in it: `[[1,2],[2,1]]`, not `[1,2]`.
-    pub fn is_nested(&self) -> bool {
+    pub(crate) fn is_nested(&self) -> bool {
         self.items().first().is_some_and(|first| first.value.word().is_none())
     }
 
     /// The lists in it, or itself if there are none.
-    pub fn lists(&self) -> impl Iterator<Item = &[Spanned<Value>]> {
+    pub(crate) fn lists(&self) -> impl Iterator<Item = &[Spanned<Value>]> {
         let (own, inner) = match self.is_nested() {
             true => (None, self.items()),
             false => (Some(self.items()), &[][..]),

@@ -344,7 +344,7 @@ pub(crate) struct Sink {
 const PROBLEMS_MAX: usize = 1_000;
 
 impl Sink {
-    pub fn report(&mut self, span: Span, problem: Problem) {
+    pub(crate) fn report(&mut self, span: Span, problem: Problem) {
         // The first error is kept even after all those warnings, since it says why nothing runs.
         let is_first_error = !self.has_errors && problem.code().starts_with('E');
         self.has_errors |= is_first_error;
@@ -355,21 +355,21 @@ impl Sink {
         }
     }
 
-    pub fn problems_mut(&mut self) -> impl Iterator<Item = &mut Problem> {
+    pub(crate) fn problems_mut(&mut self) -> impl Iterator<Item = &mut Problem> {
         self.found.iter_mut().map(|(_, problem)| problem)
     }
 
-    pub fn has_errors(&self) -> bool {
+    pub(crate) fn has_errors(&self) -> bool {
         self.has_errors
     }
 
     /// Whether further problems are not kept, so that nothing need be worked out for them.
-    pub fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         self.found.len() >= PROBLEMS_MAX
     }
 
     /// The word of `candidates` nearest to `word`, if near enough to be meant.
-    pub fn nearest<'a>(
+    pub(crate) fn nearest<'a>(
         &self,
         word: &str,
         candidates: impl IntoIterator<Item = &'a str>,
@@ -378,7 +378,7 @@ impl Sink {
     }
 
     /// Everything noted, in the order of `text`, the text that was read.
-    pub fn finish(mut self, text: &str, first_line: u32) -> Vec<Diagnostic> {
+    pub(crate) fn finish(mut self, text: &str, first_line: u32) -> Vec<Diagnostic> {
         order::sort_by_key(&mut self.found, |(span, problem)| (span.start, problem.code()));
         let (mut at, mut position) = (0, Position { line: first_line, column: 1 });
         let hidden = if self.found.is_empty() { Vec::new() } else { secrets::find(text) };

@@ -7,7 +7,8 @@ mod value;
 
 pub use foreign::consequence;
 pub(crate) use foreign::{Occasion, last_release_with};
-pub use foreign::{Unsimulated, is_known_to_kafka, known_to_kafka, of_librdkafka, removed_until};
+pub(crate) use foreign::{Unsimulated, is_known_to_kafka};
+pub use foreign::{known_to_kafka, of_librdkafka, removed_until};
 pub use value::{Typed, read_value};
 
 use crate::generation::{LAST_PATCH, Version};
@@ -29,13 +30,13 @@ impl Levels {
     pub const TOPIC: Levels = Levels(4);
     pub const PRODUCER: Levels = Levels(8);
     pub const CONSUMER: Levels = Levels(16);
-    pub const NETWORK: Levels = Levels(32);
+    pub(crate) const NETWORK: Levels = Levels(32);
     pub const LINK: Levels = Levels(64);
-    pub const FEATURE: Levels = Levels(128);
-    pub const PRODUCE: Levels = Levels(256);
-    pub const SLOW: Levels = Levels(512);
-    pub const ZOOKEEPER: Levels = Levels(1024);
-    pub const ROLL: Levels = Levels(2048);
+    pub(crate) const FEATURE: Levels = Levels(128);
+    pub(crate) const PRODUCE: Levels = Levels(256);
+    pub(crate) const SLOW: Levels = Levels(512);
+    pub(crate) const ZOOKEEPER: Levels = Levels(1024);
+    pub(crate) const ROLL: Levels = Levels(2048);
     pub(crate) const REASSIGN: Levels = Levels(4096);
     pub(crate) const ANY: Levels = Levels(u16::MAX);
 
@@ -44,7 +45,7 @@ impl Levels {
                          produce slow zookeeper roll reassign";
 
     /// The level of the statement that begins with a word, in the singular or plural.
-    pub fn of_word(word: &str) -> Option<Levels> {
+    pub(crate) fn of_word(word: &str) -> Option<Levels> {
         let stem = word.trim_end_matches('s');
         let level = Self::WORDS.split(' ').position(|known| known.trim_end_matches('s') == stem)?;
         Some(Levels(1 << level))

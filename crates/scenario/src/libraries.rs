@@ -113,7 +113,7 @@ impl Library {
     }
 
     /// The library's own names for settings, each with the one that Java has.
-    pub fn names(self) -> impl Iterator<Item = (&'static str, &'static str)> {
+    fn names(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.pairs("names")
     }
 

@@ -39,9 +39,9 @@ pub const SHARED: &str = "shared";
 pub const EDITOR: &str = "editor";
 
 /// Longest script that a link may hold, in bytes.
-pub const SCRIPT_MAX: usize = 1_000_000;
+pub(crate) const SCRIPT_MAX: usize = 1_000_000;
 /// Longest link that is looked at, in bytes: what the longest script takes, percent-encoded.
-pub const LINK_MAX: usize = 4_000_000;
+const LINK_MAX: usize = 4_000_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Link {

@@ -50,7 +50,7 @@ pub struct Duration {
 
 impl Duration {
     /// Longest a script may name: 1000 hours.
-    pub const MAX_MICROS: u64 = 1_000 * 3_600_000_000;
+    pub(crate) const MAX_MICROS: u64 = 1_000 * 3_600_000_000;
 
     /// Reads a number with a unit, or several such as `1m30s`, which take the last unit. `None` if
     /// there is no number or no unit, if it is finer than a microsecond or longer than
@@ -62,7 +62,7 @@ impl Duration {
     }
 
     /// Whether a text is a number with a unit, and only too much.
-    pub fn is_too_long(text: &str) -> bool {
+    pub(crate) fn is_too_long(text: &str) -> bool {
         Self::exact(text).is_some_and(|(micros, _)| micros > u128::from(Self::MAX_MICROS))
     }
 
@@ -152,7 +152,7 @@ impl Rate {
     }
 
     /// Time from one record to the next.
-    pub fn period(self) -> Period {
+    pub(crate) fn period(self) -> Period {
         Period::of(self.number, u128::from(self.unit.micros()) * u128::from(self.scale))
     }
 
@@ -182,7 +182,7 @@ impl fmt::Display for Rate {
 
 /// Reads a size: plain bytes, or a number with `B`, `kB`, `MB`, `GB`, `TB` (powers of 1000) or
 /// `KiB`, `MiB`, `GiB`, `TiB` (powers of 1024).
-pub fn parse_size(text: &str) -> Option<u64> {
+pub(crate) fn parse_size(text: &str) -> Option<u64> {
     let split = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let unit: u64 = match &text[split..] {
         "" | "B" => 1,

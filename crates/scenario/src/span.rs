@@ -11,12 +11,12 @@ pub struct Span {
 }
 
 impl Span {
-    pub fn new(start: usize, end: usize) -> Span {
+    pub(crate) fn new(start: usize, end: usize) -> Span {
         Span { start: start as u32, end: end as u32 }
     }
 
     /// From the start of `self` to the end of `other`.
-    pub fn to(self, other: Span) -> Span {
+    pub(crate) fn to(self, other: Span) -> Span {
         Span { start: self.start, end: other.end.max(self.end) }
     }
 
@@ -25,7 +25,7 @@ impl Span {
     }
 
     /// Whether the byte offset lies within or at the end.
-    pub fn touches(self, offset: usize) -> bool {
+    pub(crate) fn touches(self, offset: usize) -> bool {
         self.start as usize <= offset && offset <= self.end as usize
     }
 }
@@ -44,7 +44,7 @@ impl<T> Spanned<T> {
     }
 
     /// Another value in the same place.
-    pub fn map<U>(self, to: impl FnOnce(T) -> U) -> Spanned<U> {
+    pub(crate) fn map<U>(self, to: impl FnOnce(T) -> U) -> Spanned<U> {
         Spanned::new(to(self.value), self.span)
     }
 }

@@ -10,7 +10,7 @@ use highwater_protocol::order;
 use highwater_words::count;
 use target::Target;
 
-pub const RUNS_MAX: u64 = 10_000;
+pub(crate) const RUNS_MAX: u64 = 10_000;
 
 /// What a reader is offered to vary, after the lengths of faults.
 const OFFERED: &str = "acks min.insync.replicas replication.factor unclean.leader.election.enable \

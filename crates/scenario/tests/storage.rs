@@ -6,7 +6,7 @@ use highwater_sim::{Recording, Run, TraceEvent};
 
 /// Runs a script whose expectations, and Kafka's guarantees, must hold.
 #[track_caller]
-pub fn checked(script: &str) -> Run {
+pub(crate) fn checked(script: &str) -> Run {
     let compiled = compile(script);
     let plan = compiled.plan.unwrap_or_else(|| panic!("{:?}", compiled.diagnostics));
     let mut run = Run::checking(plan.schedule, Recording::History);
@@ -19,7 +19,7 @@ pub fn checked(script: &str) -> Run {
 }
 
 /// The whole second of each event of this name.
-pub fn seconds(run: &Run, name: &str) -> Vec<u64> {
+pub(crate) fn seconds(run: &Run, name: &str) -> Vec<u64> {
     let facts = run.trace().facts.iter().map(|(_, fact)| fact);
     let own = facts.filter(|it| matches!(it.event, TraceEvent::Node(own) if own.name() == name));
     own.map(|fact| fact.time.0 / 1_000_000).collect()

@@ -37,7 +37,7 @@ impl Harm {
     }
 
     /// Whether both are the same harm; time and number of records may differ.
-    pub fn is_like(&self, other: &Harm) -> bool {
+    pub(crate) fn is_like(&self, other: &Harm) -> bool {
         match (self, other) {
             (Harm::Lost(_), Harm::Lost(_)) | (Harm::Skipped(_), Harm::Skipped(_)) => true,
             (Harm::Misdecided(_), Harm::Misdecided(_)) => true,

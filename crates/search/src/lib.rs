@@ -25,12 +25,12 @@ mod tasks;
 mod told;
 mod trying;
 
-pub use faults::{Budget, Kind, without_faults};
+pub use faults::{Budget, without_faults};
 pub use generate::{Weather, script};
 pub use judge::Harm;
 pub use odds::{FUTURES, Moment, Odds, odds, odds_in_slices};
 pub use remedy::Remedies;
-pub use shrink::shrink;
+pub(crate) use shrink::shrink;
 pub use tasks::{Deciding, Preventing, Searched, Searching, decide};
 pub use trying::trying;
 
@@ -216,7 +216,7 @@ impl Search {
     }
 
     /// Whether the script has consumer groups.
-    pub fn looks_for_skips(&self) -> bool {
+    pub(crate) fn looks_for_skips(&self) -> bool {
         let Space::Script { script, .. } = &self.space else { return false };
         compile(script).plan.is_some_and(|plan| plan.schedule.groups().next().is_some())
     }
@@ -279,7 +279,7 @@ impl Search {
     }
 
     /// The same with a pause after each moment of work.
-    pub async fn shrunk_in_slices(&self, finding: &Finding) -> Finding {
+    async fn shrunk_in_slices(&self, finding: &Finding) -> Finding {
         let (own, features, looks) = match &self.space {
             Space::Script { script, .. } => (script.as_str(), None, Looks::Everything),
             Space::Random { features, .. } => ("", *features, Looks::Guarantees),

@@ -41,7 +41,7 @@ impl Search {
 
     /// The same on one thread, with a pause after each moment of work. `progress` gets the numbers
     /// of schedules that are done and that there are in all.
-    pub async fn remedies_in_slices(
+    pub(crate) async fn remedies_in_slices(
         &self,
         finding: &Finding,
         progress: impl Fn(u64, u64),

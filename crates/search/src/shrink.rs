@@ -6,7 +6,7 @@ use highwater_scenario::literal::Duration;
 /// Leaves out lines, many at a time at first, then rounds times, as long as the script still does
 /// `harm`. It never leaves out lines for which `stays` is true, nor lines that others need: without
 /// them the script doesn't compile, and so does no harm.
-pub async fn shrink(
+pub(crate) async fn shrink(
     script: &str,
     stays: impl Fn(&str) -> bool,
     harm: impl AsyncFn(&str) -> bool,

@@ -42,7 +42,7 @@ impl Search {
 }
 
 impl Searched {
-    pub fn finding(&self) -> Option<&Finding> {
+    fn finding(&self) -> Option<&Finding> {
         self.report.findings.first()
     }
 

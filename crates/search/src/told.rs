@@ -23,12 +23,12 @@ impl Finding {
     }
 
     /// Runs its script, with pauses.
-    pub async fn run_in_slices(&self) -> Option<Run> {
+    pub(crate) async fn run_in_slices(&self) -> Option<Run> {
         slices::recorded(&self.script).await
     }
 
     /// The same sentences on a run of its script.
-    pub fn sentences_on(&self, run: &Run, lang: Lang) -> Vec<String> {
+    pub(crate) fn sentences_on(&self, run: &Run, lang: Lang) -> Vec<String> {
         let t = texts(lang).search;
         let plan = compile(&self.script)
             .plan

@@ -8,7 +8,7 @@ use highwater_search::Weather;
 use highwater_sim::{Recording, Run};
 
 /// A random script with a group of one to three members. `extra` is for their lines.
-pub fn script(seed: u64, weather: Weather, extra: &[&str]) -> String {
+pub(crate) fn script(seed: u64, weather: Weather, extra: &[&str]) -> String {
     let mut random = SplitMix64::new(seed);
     let mut text = highwater_search::script(seed, weather);
     let schedule = highwater_scenario::compile(&text).plan.expect("it has no errors").schedule;
@@ -48,11 +48,11 @@ fn run(script: &str, features: Features) -> Run {
 }
 
 /// Calls `try_seed` on all cores, and sums what it returns.
-pub fn sum(count: u64, try_seed: impl Fn(u64) -> u64 + Sync) -> u64 {
+pub(crate) fn sum(count: u64, try_seed: impl Fn(u64) -> u64 + Sync) -> u64 {
     highwater_trials::pool::map(0..count, try_seed).into_iter().sum()
 }
 
-pub fn weather(seed: u64) -> Weather {
+pub(crate) fn weather(seed: u64) -> Weather {
     if seed % 4 < 2 { Weather::Windy } else { Weather::Stormy }
 }
 

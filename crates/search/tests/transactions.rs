@@ -8,7 +8,7 @@ use highwater_search::{Budget, Harm, Search, Space, numbers};
 use highwater_sim::{Recording, Run};
 
 /// A random script with a transactional producer, and a group that writes its records to `out`.
-pub fn script(seed: u64, extra: &str) -> String {
+pub(crate) fn script(seed: u64, extra: &str) -> String {
     let mut random = SplitMix64::new(seed);
     let text = highwater_search::script(seed, weather(seed));
     let schedule = highwater_scenario::compile(&text).plan.expect("it has no errors").schedule;
@@ -62,7 +62,7 @@ pub fn script(seed: u64, extra: &str) -> String {
 }
 
 /// The same with some library, and with calls that time out.
-pub fn with_library(seed: u64) -> String {
+pub(crate) fn with_library(seed: u64) -> String {
     let libraries =
         ["java", "spring", "kafkajs", "librdkafka", "sarama", "franz-go", "kafka-python"];
     let client = format!(" client={}", libraries[seed as usize % libraries.len()]);

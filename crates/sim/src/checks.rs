@@ -21,9 +21,7 @@ mod tests;
 mod touched;
 mod transactions;
 
-pub use guarantees::{
-    GROUP_GUARANTEES, GUARANTEES, TRANSACTION_GUARANTEES, guarantees_of, is_guaranteed, name,
-};
+pub use guarantees::{GUARANTEES, TRANSACTION_GUARANTEES, guarantees_of, is_guaranteed, name};
 
 use crate::outcome::Outcome;
 use crate::recording::recorder::is_routine;

@@ -32,11 +32,12 @@ pub mod schedule;
 pub mod waits;
 mod world;
 
-pub use recording::{course, history, series, trace};
+use recording::trace;
+pub use recording::{course, history, series};
+use replay::mail;
 pub use replay::probe;
-pub use replay::{mail, travel};
-pub use run::divergence;
-pub use world::{network, rng, view};
+use run::divergence;
+pub use world::{rng, view};
 
 pub use checks::Violation;
 pub use course::Course;
@@ -44,14 +45,14 @@ pub use divergence::Divergence;
 pub use history::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Role};
 pub use ledger::Ledger;
 pub use mail::{Mail, MailFate, Node};
-pub use outcome::{GroupOutcome, Outcome, ProducerOutcome};
-pub use recording::recorder::{Recording, is_routine};
+pub use outcome::{Outcome, ProducerOutcome};
+pub use recording::recorder::Recording;
 pub use run::{BYTES_MAX, EVENTS_MAX, Limit, Progress, Run, Step};
 pub use schedule::{Action, ActionKind, ActionTarget, Schedule};
 pub use series::Series;
 pub use trace::{Fact, Trace, TraceEvent, WorldEvent};
 pub use view::ClusterView;
-pub use world::connections::Direction;
+pub(crate) use world::connections::Direction;
 pub use world::log_dirs::log_dir_of;
 
 #[cfg(test)]

@@ -9,5 +9,5 @@ mod historian;
 pub mod history;
 pub(crate) mod recorder;
 pub mod series;
-pub mod trace;
+pub(crate) mod trace;
 pub(crate) mod value_runs;

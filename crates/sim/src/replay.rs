@@ -1,7 +1,7 @@
 //! Looking back at a run: any instant, fact or message, by a short replay from a snapshot.
 
-pub mod mail;
+pub(crate) mod mail;
 pub mod probe;
 pub(crate) mod slice;
 pub(crate) mod snapshots;
-pub mod travel;
+pub(crate) mod travel;

@@ -1,7 +1,7 @@
 //! A run: the world, its recorder, and the way back to any instant.
 
 pub mod checkpoints;
-pub mod divergence;
+pub(crate) mod divergence;
 mod memory;
 mod repair;
 pub(crate) mod roles;

@@ -60,7 +60,7 @@ pub struct Schedule {
 impl Schedule {
     /// The nodes that clients connect to: the brokers or, if there are none, the voters. Their log
     /// then takes producers' records, as any log on Raft could.
-    pub fn servers(&self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn servers(&self) -> impl Iterator<Item = NodeId> {
         let voters = if self.brokers.is_empty() { &self.voters[..] } else { &[] };
         self.brokers.iter().map(|broker| broker.id).chain(voters.iter().copied())
     }

@@ -15,7 +15,7 @@ mod health;
 pub(crate) mod host;
 pub(crate) mod layout;
 pub(crate) mod log_dirs;
-pub mod network;
+pub(crate) mod network;
 pub(crate) mod process;
 pub(crate) mod queue;
 pub mod rng;

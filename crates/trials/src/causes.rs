@@ -50,7 +50,7 @@ pub struct Piece {
 }
 
 impl Piece {
-    pub fn overlaps(&self, other: &Piece) -> bool {
+    fn overlaps(&self, other: &Piece) -> bool {
         let meets = |own: &Interval| other.times.iter().any(|it| it.0 < own.1 && own.0 < it.1);
         self.times.iter().any(meets)
     }

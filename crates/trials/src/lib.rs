@@ -15,7 +15,7 @@ mod fault;
 pub mod pool;
 mod runner;
 pub mod slices;
-pub mod timing;
+mod timing;
 mod trial;
 
 pub use fault::Fault;

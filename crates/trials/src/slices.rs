@@ -8,7 +8,7 @@ use highwater_sim::{Progress, Recording, Run, Schedule};
 pub const STEP: Micros = Micros::from_millis(200);
 
 /// Events between two pauses of a run that only has to reach its end.
-pub const EVENTS: u64 = 4_000;
+const EVENTS: u64 = 4_000;
 
 /// Runs a schedule to its end, with its history.
 pub async fn recorded(schedule: Schedule) -> Run {

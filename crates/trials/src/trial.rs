@@ -83,7 +83,7 @@ pub(crate) struct Original {
 }
 
 impl Original {
-    pub fn new(run: &Run, faults: Vec<Fault>, harms: &[Harm]) -> Original {
+    pub(crate) fn new(run: &Run, faults: Vec<Fault>, harms: &[Harm]) -> Original {
         let end = run.now();
         // A loss is final once the cluster has settled. The fate of other records can change later.
         let horizon = |harm: &Harm| {
@@ -102,13 +102,13 @@ impl Original {
     }
 
     /// Whether a trial only leaves out faults that come too late to matter.
-    pub fn is_same(&self, trial: &Trial) -> bool {
+    pub(crate) fn is_same(&self, trial: &Trial) -> bool {
         let is_late =
             |fault: &usize| self.faults[*fault].at > self.horizon && self.loss_horizon.is_none();
         trial.schedule.is_none() && trial.shift == Micros::ZERO && trial.without.iter().all(is_late)
     }
 
-    pub fn schedule_of(&self, trial: &Trial) -> Schedule {
+    pub(crate) fn schedule_of(&self, trial: &Trial) -> Schedule {
         let mut schedule = trial.schedule.as_deref().unwrap_or(&self.schedule).clone();
         for (place, fault) in self.faults.iter().enumerate() {
             let is_kept = trial.without.binary_search(&place).is_err();
@@ -123,7 +123,7 @@ impl Original {
     }
 
     /// Runs a trial for at most `budget` events of its own.
-    pub async fn run(&self, trial: &Trial, past: &mut Past, budget: u64) -> Tried {
+    pub(crate) async fn run(&self, trial: &Trial, past: &mut Past, budget: u64) -> Tried {
         let schedule = self.schedule_of(trial);
         let parting = self.schedule.first_difference(&schedule).min(self.end);
         let shared = self.events * (1_000 * parting.0 / self.end.0.max(1)) / 1_000;

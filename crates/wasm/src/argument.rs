@@ -8,7 +8,7 @@ use serde::de::{DeserializeOwned, Deserializer, Error as _, IntoDeserializer, Vi
 use wasm_bindgen::{JsCast, JsValue};
 
 /// Reads the argument of this name.
-pub fn read<T: DeserializeOwned>(
+pub(crate) fn read<T: DeserializeOwned>(
     name: &'static str,
     value: impl Into<JsValue>,
 ) -> Result<T, Refusal> {
@@ -17,27 +17,27 @@ pub fn read<T: DeserializeOwned>(
 }
 
 /// Reads an object of options; `undefined` and `null` are none.
-pub fn options<T: DeserializeOwned + Default>(value: JsValue) -> Result<T, Refusal> {
+pub(crate) fn options<T: DeserializeOwned + Default>(value: JsValue) -> Result<T, Refusal> {
     Ok(read::<Option<T>>("options", value)?.unwrap_or_default())
 }
 
 /// Reads the argument `text`.
-pub fn text(value: JsString) -> Result<String, Refusal> {
+pub(crate) fn text(value: JsString) -> Result<String, Refusal> {
     read("text", value)
 }
 
 /// Reads the argument `lang`.
-pub fn lang(value: Option<JsString>) -> Result<Lang, Refusal> {
+pub(crate) fn lang(value: Option<JsString>) -> Result<Lang, Refusal> {
     Ok(crate::options::language(read::<Option<String>>("lang", value)?.as_deref()))
 }
 
 /// Reads the argument `timeUs`.
-pub fn time(value: Number) -> Result<highwater_protocol::Time, Refusal> {
+pub(crate) fn time(value: Number) -> Result<highwater_protocol::Time, Refusal> {
     read("timeUs", value).map(highwater_protocol::Time)
 }
 
 /// Reads the argument `maxEvents`.
-pub fn max_events(value: Number) -> Result<u64, Refusal> {
+pub(crate) fn max_events(value: Number) -> Result<u64, Refusal> {
     read("maxEvents", value)
 }
 

@@ -32,7 +32,7 @@ pub fn load(tag: &str, texts: Option<String>) {
 }
 
 /// The language if its texts are there. Otherwise English, and the console says what is missing.
-pub fn available(lang: Lang) -> Lang {
+pub(crate) fn available(lang: Lang) -> Lang {
     static WARNED: [Once; Lang::ALL.len()] = [const { Once::new() }; Lang::ALL.len()];
     if highwater_words::is_loaded(lang) {
         return lang;

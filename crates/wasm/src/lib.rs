@@ -14,23 +14,20 @@
 mod advising;
 mod argument;
 #[cfg(feature = "tools")]
-mod calls;
+pub mod calls;
 #[cfg(feature = "tools")]
-mod editor;
-mod figure;
-mod languages;
+pub mod editor;
+pub mod figure;
+pub mod languages;
 #[cfg(feature = "tools")]
-mod lesson;
-#[cfg(feature = "schema")]
+pub mod lesson;
 pub mod options;
-#[cfg(not(feature = "schema"))]
-mod options;
 mod refusal;
 mod sandbox;
 #[cfg(feature = "tools")]
 mod searching;
 #[cfg(feature = "tools")]
-mod setup;
+pub mod setup;
 mod simulation;
 
 pub use languages::load_languages;

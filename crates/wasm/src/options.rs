@@ -22,7 +22,7 @@ use highwater_words::texts;
 use serde::{Deserialize, Serialize};
 
 /// The time between two options; by default from the start of a run to its current end.
-pub fn window(
+pub(crate) fn window(
     run: &Run,
     from_us: Option<u64>,
     to_us: Option<u64>,
@@ -35,14 +35,14 @@ pub fn window(
 }
 
 /// The partition that `orders/0` or `orders` names, if one is named.
-pub fn partition(run: &Run, name: Option<&str>) -> Result<Option<PartitionId>, Refusal> {
+pub(crate) fn partition(run: &Run, name: Option<&str>) -> Result<Option<PartitionId>, Refusal> {
     let Some(name) = name else { return Ok(None) };
     let found = Names::new(run.schedule()).find_partition(run.history(), name);
     found.map(Some).ok_or_else(|| Refusal::option(format!("there is no partition `{name}`")))
 }
 
 /// The language of a BCP 47 tag; English if it is none that is known.
-pub fn language(tag: Option<&str>) -> Lang {
+pub(crate) fn language(tag: Option<&str>) -> Lang {
     crate::languages::available(tag.and_then(Lang::from_tag).unwrap_or_default())
 }
 
@@ -166,7 +166,7 @@ pub struct Reading {
 
 impl Reading {
     /// Describes a replica in this language.
-    pub fn new(replica: &ReplicaReadout, lang: Lang) -> Reading {
+    pub(crate) fn new(replica: &ReplicaReadout, lang: Lang) -> Reading {
         let broker = replica.broker.0;
         let name = texts(lang).chart.broker(&broker.to_string());
         Reading {
@@ -199,7 +199,7 @@ pub struct Words {
 
 impl Words {
     /// The same as on the page.
-    pub fn new(lang: Lang) -> Words {
+    pub(crate) fn new(lang: Lang) -> Words {
         let page = texts(lang).page;
         Words {
             play: page.play,
@@ -307,7 +307,7 @@ pub struct SvgOptions {
 
 impl SvgOptions {
     /// In the chart's own terms.
-    pub fn resolve(self, run: &Run) -> Result<(Options, Theme), Refusal> {
+    pub(crate) fn resolve(self, run: &Run) -> Result<(Options, Theme), Refusal> {
         let defaults = Options::default();
         let theme = match self.theme {
             None | Some(Colours::Auto) => Theme::Auto,

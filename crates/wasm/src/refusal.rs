@@ -12,7 +12,7 @@ use wasm_bindgen::JsValue;
 
 /// Why a call failed. `error.ts` describes it as `HighwaterError`.
 #[derive(Debug)]
-pub struct Refusal {
+pub(crate) struct Refusal {
     code: &'static str,
     message: String,
     diagnostics: Option<Vec<DiagnosticReport>>,
@@ -20,7 +20,7 @@ pub struct Refusal {
 
 impl Refusal {
     /// The script has errors. The message is about the first.
-    pub fn script(diagnostics: &[Diagnostic], text: &str, lang: Lang) -> Refusal {
+    pub(crate) fn script(diagnostics: &[Diagnostic], text: &str, lang: Lang) -> Refusal {
         let first = diagnostics.iter().find(|each| each.severity() == Severity::Error);
         let reports = diagnostics.iter().map(|each| DiagnosticReport::new(each, text, lang));
         Refusal {
@@ -31,12 +31,12 @@ impl Refusal {
     }
 
     /// An argument or an option is invalid.
-    pub fn option(message: impl Into<String>) -> Refusal {
+    pub(crate) fn option(message: impl Into<String>) -> Refusal {
         Refusal { code: "option", message: message.into(), diagnostics: None }
     }
 
     /// The run has not come to an instant or a fact.
-    pub fn not_reached(run: &Run) -> Refusal {
+    pub(crate) fn not_reached(run: &Run) -> Refusal {
         let now = duration(run.now().since(Time::ZERO));
         Refusal::too_early(match run.now() < run.schedule().end {
             true => format!("the run hasn't come that far: it is at {now}"),
@@ -49,13 +49,13 @@ impl Refusal {
     }
 
     /// The `run` or `search` is asked too early for something that needs its end.
-    pub fn not_finished(what: &str) -> Refusal {
+    pub(crate) fn not_finished(what: &str) -> Refusal {
         let message = format!("the {what} hasn't finished: call `advance` until it returns false");
         Refusal::too_early(message)
     }
 
     /// The run has stopped before its end.
-    pub fn cut_short() -> Refusal {
+    pub(crate) fn cut_short() -> Refusal {
         let message = "the run was cut short: use a shorter run or a lower rate".to_owned();
         Refusal::too_early(message)
     }

@@ -41,27 +41,27 @@ pub(crate) struct State {
 }
 
 impl State {
-    pub fn sight(&mut self, sighting: Sighting) {
+    pub(crate) fn sight(&mut self, sighting: Sighting) {
         if let Some(all) = &mut self.sightings {
             all.push((self.run.now(), sighting));
         }
     }
 
     /// Adds to the journal, just after the present.
-    pub fn append(&mut self, input: Outside) {
+    pub(crate) fn append(&mut self, input: Outside) {
         self.run.append(Entry { at: Time(self.run.now().0 + 1), input });
     }
 
     /// An instant of the run, in milliseconds since 1970.
-    pub fn timestamp(&self, time: Time) -> i64 {
+    pub(crate) fn timestamp(&self, time: Time) -> i64 {
         self.clock.saturating_add_unsigned(time.0) / 1_000
     }
 
-    pub fn port(&self, broker: NodeId) -> i32 {
+    pub(crate) fn port(&self, broker: NodeId) -> i32 {
         self.ports.iter().find(|it| it.0 == broker).map_or(-1, |it| it.1.into())
     }
 
-    pub fn rack(&self, broker: NodeId) -> Option<StrBytes> {
+    pub(crate) fn rack(&self, broker: NodeId) -> Option<StrBytes> {
         let schedule = self.run.schedule();
         Some(text(schedule.rack_name(schedule.broker(broker)?.config.broker_rack?)))
     }
@@ -77,16 +77,16 @@ pub(crate) struct Call<'a> {
 }
 
 impl Call<'_> {
-    pub fn ask(&mut self, request: Request) {
+    pub(crate) fn ask(&mut self, request: Request) {
         self.requests.push(request);
     }
 
-    pub fn query(&mut self, query: Query) {
+    pub(crate) fn query(&mut self, query: Query) {
         self.ask(Request::Query(Box::new(query)));
     }
 
     /// Changes that follow each other go to the controller as one request.
-    pub fn admin(&mut self, request: AdminRequest) {
+    pub(crate) fn admin(&mut self, request: AdminRequest) {
         if let Some(Request::Query(last)) = self.requests.last_mut()
             && let Query::Controller(ControllerQuery::Changes(all)) = &mut **last
         {
@@ -95,7 +95,7 @@ impl Call<'_> {
         self.query(Query::Controller(ControllerQuery::Changes(vec![request])));
     }
 
-    pub fn notice(&mut self, notice: Notice) {
+    pub(crate) fn notice(&mut self, notice: Notice) {
         self.state.notices.insert(notice);
     }
 }
@@ -123,11 +123,11 @@ macro_rules! next {
 pub(crate) use next;
 
 impl Answers {
-    pub fn query(&mut self) -> QueryAnswer {
+    pub(crate) fn query(&mut self) -> QueryAnswer {
         next!(self, Message::QueryAnswer(answer) => *answer)
     }
 
-    pub fn admin(&mut self) -> ErrorCode {
+    pub(crate) fn admin(&mut self) -> ErrorCode {
         let [Message::QueryAnswer(answer), ..] = self.0.as_mut_slice() else {
             unreachable!("the controller was asked")
         };
@@ -141,15 +141,15 @@ impl Answers {
         error
     }
 
-    pub fn group(&mut self) -> GroupResponse {
+    pub(crate) fn group(&mut self) -> GroupResponse {
         next!(self, Message::GroupResponse(response) => *response)
     }
 
-    pub fn transaction(&mut self) -> TransactionResponse {
+    pub(crate) fn transaction(&mut self) -> TransactionResponse {
         next!(self, Message::TransactionResponse(response) => response)
     }
 
-    pub fn image(&mut self, state: &mut State) -> Rc<MetadataImage> {
+    pub(crate) fn image(&mut self, state: &mut State) -> Rc<MetadataImage> {
         let QueryAnswer::Metadata(image) = self.query() else { unreachable!("it was asked for") };
         state.topics.asked = Some(Rc::clone(&image));
         image

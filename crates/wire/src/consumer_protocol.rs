@@ -19,7 +19,10 @@ fn read<M: Decodable + Message>(bytes: &Bytes) -> Option<M> {
 
 impl Topics {
     /// The names of a subscription's topics, and the partitions that its sender has.
-    pub fn read_subscription(&self, bytes: &Bytes) -> Option<(Vec<String>, Vec<PartitionId>)> {
+    pub(crate) fn read_subscription(
+        &self,
+        bytes: &Bytes,
+    ) -> Option<(Vec<String>, Vec<PartitionId>)> {
         let own: ConsumerProtocolSubscription = read(bytes)?;
         let owned = own.owned_partitions.iter();
         let owned = self.ids(owned.map(|it| ((it.topic.as_str(), Uuid::nil()), &it.partitions)));
@@ -27,13 +30,13 @@ impl Topics {
     }
 
     /// No partitions if the bytes aren't a consumer's.
-    pub fn read_assignment(&self, bytes: &Bytes) -> Vec<PartitionId> {
+    pub(crate) fn read_assignment(&self, bytes: &Bytes) -> Vec<PartitionId> {
         let all = read::<ConsumerProtocolAssignment>(bytes).unwrap_or_default().assigned_partitions;
         self.ids(all.iter().map(|it| ((it.topic.as_str(), Uuid::nil()), &it.partitions)))
     }
 
     /// In version 0: all versions have the same fields.
-    pub fn write_assignment(&self, partitions: &[PartitionId]) -> Bytes {
+    pub(crate) fn write_assignment(&self, partitions: &[PartitionId]) -> Bytes {
         let topics = self.numbers(partitions).map(|(topic, numbers)| {
             TopicPartition::default().with_topic(topic.name.clone()).with_partitions(numbers)
         });
@@ -44,7 +47,7 @@ impl Topics {
     }
 
     /// The ids of those partitions that exist, ascending.
-    pub fn ids<'a>(
+    pub(crate) fn ids<'a>(
         &self,
         topics: impl Iterator<Item = ((&'a str, Uuid), &'a Vec<i32>)>,
     ) -> Vec<PartitionId> {
@@ -54,7 +57,10 @@ impl Topics {
     }
 
     /// The topics of some partitions, each with the numbers of its own.
-    pub fn numbers(&self, partitions: &[PartitionId]) -> impl Iterator<Item = (&Topic, Vec<i32>)> {
+    pub(crate) fn numbers(
+        &self,
+        partitions: &[PartitionId],
+    ) -> impl Iterator<Item = (&Topic, Vec<i32>)> {
         let mut topics = BTreeMap::new();
         for (topic, number) in
             partitions.iter().filter(|id| self.has_seen(**id)).map(|id| self.of(*id))

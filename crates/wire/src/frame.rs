@@ -60,7 +60,7 @@ pub(crate) struct Frame {
 }
 
 impl Frame {
-    pub fn new(bytes: Bytes) -> Result<Frame, Closing> {
+    pub(crate) fn new(bytes: Bytes) -> Result<Frame, Closing> {
         let mut start = bytes.get(..8).ok_or(Closing::Unreadable)?;
         let key = ApiKey::try_from(start.get_i16()).map_err(|()| Closing::Unreadable)?;
         let (version, correlation) = (start.get_i16(), start.get_i32());
@@ -71,7 +71,7 @@ impl Frame {
     }
 
     /// The client's id and the request.
-    pub fn decode<R: Decodable + HeaderVersion>(&mut self) -> Result<(String, R), Closing> {
+    pub(crate) fn decode<R: Decodable + HeaderVersion>(&mut self) -> Result<(String, R), Closing> {
         let header = RequestHeader::decode(&mut self.rest, R::header_version(self.version));
         let client = header.map_err(|_| Closing::Unreadable)?.client_id.unwrap_or_default();
         let request = R::decode(&mut self.rest, self.version).map_err(|_| Closing::Unreadable)?;

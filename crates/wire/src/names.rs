@@ -45,7 +45,7 @@ pub(crate) struct Session {
 }
 
 impl Names {
-    pub fn new(run: &Run) -> Names {
+    pub(crate) fn new(run: &Run) -> Names {
         let of = |role| run.schedule().environment.keys(role).names.iter().cloned().collect();
         Names {
             groups: of(TopicRole::Offsets),
@@ -58,19 +58,19 @@ impl Names {
         }
     }
 
-    pub fn ids(&self) -> usize {
+    pub(crate) fn ids(&self) -> usize {
         self.groups.len() + self.transactional_ids.len() + self.producers
     }
 
-    pub fn transactional_id(&self, id: TransactionalId) -> StrBytes {
+    pub(crate) fn transactional_id(&self, id: TransactionalId) -> StrBytes {
         text(&self.transactional_ids[usize::from(id.0)])
     }
 
-    pub fn has_transactions(&self) -> bool {
+    pub(crate) fn has_transactions(&self) -> bool {
         !self.transactional_ids.is_empty()
     }
 
-    pub fn handle(&mut self, bytes: &[u8]) -> Handle {
+    pub(crate) fn handle(&mut self, bytes: &[u8]) -> Handle {
         let index = self
             .handles
             .get_index_of(bytes)
@@ -78,12 +78,12 @@ impl Names {
         Handle(index as u32)
     }
 
-    pub fn content(&self, handle: Handle) -> Bytes {
+    pub(crate) fn content(&self, handle: Handle) -> Bytes {
         self.handles[handle.0 as usize].clone()
     }
 
     /// The content of a handle that was made of a text.
-    pub fn text(&self, handle: Handle) -> StrBytes {
+    pub(crate) fn text(&self, handle: Handle) -> StrBytes {
         self.content(handle).try_into().unwrap_or_default()
     }
 }
@@ -97,13 +97,13 @@ impl State {
         topic.partitions.get(usize::from(number)).copied()
     }
 
-    pub fn group(&self, name: &str) -> GroupKey {
+    pub(crate) fn group(&self, name: &str) -> GroupKey {
         let id = GroupId(self.names.groups.get_index_of(name).map_or(UNKNOWN, |it| it as u16));
         GroupKey { id, partition: self.holder(TopicRole::Offsets, name) }
     }
 
     /// `is_new_version` says whether the request's version implies version 2 of transactions.
-    pub fn transaction(&self, name: &str, is_new_version: bool) -> TransactionKey {
+    pub(crate) fn transaction(&self, name: &str, is_new_version: bool) -> TransactionKey {
         let index = self.names.transactional_ids.get_index_of(name);
         TransactionKey {
             id: TransactionalId(index.map_or(UNKNOWN, |it| it as u16)),
@@ -112,29 +112,29 @@ impl State {
         }
     }
 
-    pub fn add_transactional_id(&mut self, name: &str) {
+    pub(crate) fn add_transactional_id(&mut self, name: &str) {
         self.names.transactional_ids.insert(name.to_owned());
     }
 
     /// An id that was never given out is nobody's.
-    pub fn member(&self, id: &str) -> MemberId {
+    pub(crate) fn member(&self, id: &str) -> MemberId {
         let consumer = self.run.program_node().expect("the run is live");
         MemberId { consumer, incarnation: self.names.members.get_index_of(id).unwrap_or(0) as u32 }
     }
 
     /// Like Kafka's, it consists of the instance's or the client's id, and a UUID.
-    pub fn new_member_id(&self, prefix: &str) -> StrBytes {
+    pub(crate) fn new_member_id(&self, prefix: &str) -> StrBytes {
         let uuid = uuid::Uuid::from_u64_pair(self.made as u64, self.names.members.len() as u64);
         format!("{prefix}-{uuid}").into()
     }
 
-    pub fn add_member(&mut self, group: GroupKey, id: &str, client: &str) {
+    pub(crate) fn add_member(&mut self, group: GroupKey, id: &str, client: &str) {
         self.names.members.insert(id.to_owned(), client.to_owned());
         self.names.joined.push((group, self.member(id)));
     }
 
     /// A member's id, and that of its client.
-    pub fn member_name(&self, member: MemberId) -> (StrBytes, StrBytes) {
+    pub(crate) fn member_name(&self, member: MemberId) -> (StrBytes, StrBytes) {
         if let Some(index) = self.run.consumer_index(member.consumer) {
             let name = &self.run.schedule().consumers[index].name;
             return (format!("{name}-{}", member.incarnation).into(), text(name));
@@ -146,7 +146,7 @@ impl State {
 
 impl Call<'_> {
     /// A group that the program joins or commits for. `None` if the script's consumers have it.
-    pub fn own_group(&mut self, name: &str) -> Option<GroupKey> {
+    pub(crate) fn own_group(&mut self, name: &str) -> Option<GroupKey> {
         let state = &mut *self.state;
         if state.names.groups.insert(name.to_owned()) {
             state.append(Outside::Group(name.to_owned()));
@@ -155,7 +155,7 @@ impl Call<'_> {
     }
 
     /// The same for a request that changes a group, but can't create one.
-    pub fn unscripted_group(&mut self, name: &str) -> Option<GroupKey> {
+    pub(crate) fn unscripted_group(&mut self, name: &str) -> Option<GroupKey> {
         let key = self.state.group(name);
         if usize::from(key.id.0) < self.state.run.schedule().environment.groups.names.len() {
             self.notice(Notice::ScriptedGroup(name.to_owned()));

@@ -45,28 +45,28 @@ fn first_value(partition: PartitionId) -> u64 {
 }
 
 impl Payloads {
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         self.batches.values().map(|bytes| bytes.len() as u64).sum()
     }
 
-    pub fn records(&self) -> u64 {
+    pub(crate) fn records(&self) -> u64 {
         self.records
     }
 
     /// The batch that has a record, with the number of its first one.
-    pub fn containing(&self, value: u64) -> Option<(u64, &Bytes)> {
+    pub(crate) fn containing(&self, value: u64) -> Option<(u64, &Bytes)> {
         let (first, bytes) = self.batches.range(..=value).next_back()?;
         values(*first, bytes).contains(&value).then_some((*first, bytes))
     }
 
     /// Every batch that is kept, with the number of its first record.
-    pub fn all(&self) -> impl Iterator<Item = (u64, &Bytes)> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = (u64, &Bytes)> {
         self.batches.iter().map(|(first, bytes)| (*first, bytes))
     }
 
     /// Frees a partition's batches that lie below the number `end`, unless they are held. Returns
     /// whether any of them is.
-    pub fn free(
+    pub(crate) fn free(
         &mut self,
         id: PartitionId,
         end: u64,
@@ -104,7 +104,7 @@ impl Payloads {
     }
 
     /// Keeps a batch whose header is valid, and returns what the brokers get in its place.
-    pub fn add(
+    pub(crate) fn add(
         &mut self,
         (bytes, info): (Bytes, BatchDecodeInfo),
         (producer, partition): (NodeId, PartitionId),
@@ -144,13 +144,13 @@ impl Payloads {
     }
 
     /// A batch waits for a response.
-    pub fn sent(&mut self, batch: &RecordBatch, to: (Socket, PartitionId)) {
+    pub(crate) fn sent(&mut self, batch: &RecordBatch, to: (Socket, PartitionId)) {
         if batch.producer_id == ProducerId::NONE {
             self.unanswered.insert(batch.first_value, to);
         }
     }
 
-    pub fn answered(&mut self, first: u64, has_failed: bool) {
+    pub(crate) fn answered(&mut self, first: u64, has_failed: bool) {
         if let Some((_, partition)) = self.unanswered.remove(&first).filter(|_| has_failed)
             && let Some(bytes) = self.batches.get(&first)
         {
@@ -158,7 +158,7 @@ impl Payloads {
         }
     }
 
-    pub fn closed(&mut self, socket: Socket) {
+    pub(crate) fn closed(&mut self, socket: Socket) {
         let own = self.unanswered.iter().filter(|(_, to)| to.0 == socket).map(|(first, _)| *first);
         own.collect::<Vec<_>>().into_iter().for_each(|first| self.answered(first, true));
     }
@@ -195,7 +195,7 @@ impl State {
     }
 
     /// Writes a batch as a consumer gets it. A leader sets two fields outside the checksum.
-    pub fn write_batch(&self, batch: &RecordBatch, out: &mut BytesMut) {
+    pub(crate) fn write_batch(&self, batch: &RecordBatch, out: &mut BytesMut) {
         let Some(bytes) = self.payload(batch) else {
             let options = RecordEncodeOptions { version: 2, compression: Compression::None };
             let written = RecordBatchEncoder::encode(out, &self.made_up(batch), &options);
@@ -208,7 +208,7 @@ impl State {
         out.put_slice(&bytes[MAGIC..]);
     }
 
-    pub fn max_timestamp(&self, batch: &RecordBatch) -> i64 {
+    pub(crate) fn max_timestamp(&self, batch: &RecordBatch) -> i64 {
         let scripted = || self.made_at(batch, batch.count - 1);
         self.payload(batch).map_or_else(scripted, |bytes| (&bytes[MAX_TIMESTAMP..]).get_i64())
     }

@@ -147,7 +147,7 @@ pub struct Samples {
 
 impl State {
     /// A marker, or the records of one of the script's producers.
-    pub fn made_up(&self, batch: &RecordBatch) -> Vec<Record> {
+    pub(crate) fn made_up(&self, batch: &RecordBatch) -> Vec<Record> {
         let has_id = batch.producer_id != ProducerId::NONE;
         let record = |index: u32| {
             let value = batch.first_value + u64::from(index);
@@ -182,7 +182,7 @@ impl State {
     }
 
     /// `None` unless one of the script's producers wrote the batch.
-    pub fn values_of(&self, batch: &RecordBatch) -> Option<&Values> {
+    pub(crate) fn values_of(&self, batch: &RecordBatch) -> Option<&Values> {
         self.run.schedule().program()?.values.get(self.run.producer_index(batch.producer)?)
     }
 
@@ -216,7 +216,7 @@ impl State {
     }
 
     /// When a producer got a record of this batch, in milliseconds since 1970.
-    pub fn made_at(&self, batch: &RecordBatch, index: u32) -> i64 {
+    pub(crate) fn made_at(&self, batch: &RecordBatch, index: u32) -> i64 {
         let producer = self
             .run
             .producer_index(batch.producer)

@@ -20,7 +20,11 @@ pub(crate) struct Sweeper {
 
 impl Sweeper {
     /// `arrived` are the brokers' answers that haven't become a frame yet.
-    pub fn sweep<'a>(&mut self, state: &mut State, arrived: impl Iterator<Item = &'a Message>) {
+    pub(crate) fn sweep<'a>(
+        &mut self,
+        state: &mut State,
+        arrived: impl Iterator<Item = &'a Message>,
+    ) {
         let State { run, payloads, .. } = state;
         let new = &run.expired()[self.seen..];
         self.seen += new.len();

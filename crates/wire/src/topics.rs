@@ -21,7 +21,7 @@ pub(crate) struct Topic {
 }
 
 impl Topic {
-    pub fn is_internal(&self) -> bool {
+    pub(crate) fn is_internal(&self) -> bool {
         TopicRole::of_name(&self.name).is_some()
     }
 }
@@ -47,14 +47,14 @@ pub(crate) struct Topics {
 pub(crate) type Slot<T = PartitionId> = (i32, Result<T, i16>);
 
 impl Topics {
-    pub fn new(run: &Run, made: i64) -> Topics {
+    pub(crate) fn new(run: &Run, made: i64) -> Topics {
         let mut topics = Topics { salt: made as u64, ..Topics::default() };
         topics.follow(run);
         topics
     }
 
     /// Reads what the controller has committed since the last call.
-    pub fn follow(&mut self, run: &Run) {
+    pub(crate) fn follow(&mut self, run: &Run) {
         for record in run.metadata_from(self.offset).iter().flat_map(|batch| batch.iter()) {
             self.offset += 1;
             match record {
@@ -86,23 +86,23 @@ impl Topics {
         &mut self.all[usize::from(id.0)]
     }
 
-    pub fn get(&self, id: TopicId) -> &Topic {
+    pub(crate) fn get(&self, id: TopicId) -> &Topic {
         &self.all[usize::from(id.0)]
     }
 
-    pub fn named(&self, name: &str) -> Option<&Topic> {
+    pub(crate) fn named(&self, name: &str) -> Option<&Topic> {
         let stale = || Some(self.asked.as_ref()?.topic_named(name)?.id);
         self.by_name.get(name).copied().or_else(stale).map(|id| self.get(id))
     }
 
     /// Also finds a deleted topic.
-    pub fn with_uuid(&self, uuid: Uuid) -> Option<&Topic> {
+    pub(crate) fn with_uuid(&self, uuid: Uuid) -> Option<&Topic> {
         let topic = self.all.get(usize::try_from(uuid.as_u64_pair().1).ok()?);
         topic.filter(|topic| topic.uuid == uuid)
     }
 
     /// Newer versions of a request give a UUID in place of the name.
-    pub fn find(&self, name: &str, uuid: Uuid) -> Result<&Topic, i16> {
+    pub(crate) fn find(&self, name: &str, uuid: Uuid) -> Result<&Topic, i16> {
         if uuid.is_nil() {
             return self.named(name).ok_or(code(ErrorCode::UnknownTopicOrPartition));
         }
@@ -114,31 +114,38 @@ impl Topics {
     }
 
     /// The topics that a broker knows, by name.
-    pub fn in_image<'a>(&'a self, image: &'a MetadataImage) -> impl Iterator<Item = &'a Topic> {
+    pub(crate) fn in_image<'a>(
+        &'a self,
+        image: &'a MetadataImage,
+    ) -> impl Iterator<Item = &'a Topic> {
         let mut known: Vec<_> = image.topics.iter().map(|topic| self.get(topic.id)).collect();
         known.sort_by_key(|topic| &topic.name);
         known.into_iter()
     }
 
     /// Whether a partition was ever created. A script's consumer can have one that wasn't.
-    pub fn has_seen(&self, id: PartitionId) -> bool {
+    pub(crate) fn has_seen(&self, id: PartitionId) -> bool {
         usize::from(id.0) < self.owners.len()
     }
 
     /// The topic of a partition, and the partition's number in it.
-    pub fn of(&self, id: PartitionId) -> (&Topic, i32) {
+    pub(crate) fn of(&self, id: PartitionId) -> (&Topic, i32) {
         let topic = self.get(self.owners[usize::from(id.0)]);
         (topic, topic.partitions.partition_point(|other| *other < id) as i32)
     }
 
-    pub fn partition(&self, (name, uuid): (&str, Uuid), number: i32) -> Result<PartitionId, i16> {
+    pub(crate) fn partition(
+        &self,
+        (name, uuid): (&str, Uuid),
+        number: i32,
+    ) -> Result<PartitionId, i16> {
         let ids = &self.find(name, uuid)?.partitions;
         let id = usize::try_from(number).ok().and_then(|number| ids.get(number));
         id.copied().ok_or(code(ErrorCode::UnknownTopicOrPartition))
     }
 
     /// The same for a partition that a request hasn't `seen` yet.
-    pub fn once(
+    pub(crate) fn once(
         &self,
         topic: (&str, Uuid),
         number: i32,
@@ -149,7 +156,7 @@ impl Topics {
     }
 
     /// The records of Kafka's own topics have no bytes, so a program can't read or write them.
-    pub fn with_bytes(&self, id: PartitionId) -> Result<PartitionId, i16> {
+    pub(crate) fn with_bytes(&self, id: PartitionId) -> Result<PartitionId, i16> {
         let error = ResponseError::InvalidTopicException.code();
         (!self.of(id).0.is_internal()).then_some(id).ok_or(error)
     }

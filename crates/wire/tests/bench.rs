@@ -11,7 +11,7 @@ use kafka_protocol::messages::{RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request};
 use std::collections::{BTreeMap, VecDeque};
 
-pub const ORDERS: &str = "\
+pub(crate) const ORDERS: &str = "\
 controller broker.session.timeout.ms=3s
 brokers 1..3 broker.heartbeat.interval.ms=500ms group.initial.rebalance.delay.ms=0
 cluster offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1
@@ -19,9 +19,9 @@ topic orders replicas=[1,2,3] min.insync.replicas=2
 ";
 
 /// A response, or why the connection was closed.
-pub type Answer = Result<Bytes, Option<Closing>>;
+pub(crate) type Answer = Result<Bytes, Option<Closing>>;
 
-pub struct Bench {
+pub(crate) struct Bench {
     pub cluster: Cluster,
     script: String,
     answers: BTreeMap<Socket, VecDeque<Answer>>,
@@ -33,7 +33,7 @@ fn schedule(script: &str) -> Schedule {
 }
 
 /// A request without its length.
-pub fn frame<R: Request>(version: i16, request: &R) -> Bytes {
+pub(crate) fn frame<R: Request>(version: i16, request: &R) -> Bytes {
     let header = RequestHeader::default().with_request_api_key(R::KEY);
     let mut bytes = BytesMut::new();
     let header = header.with_request_api_version(version).with_correlation_id(7);
@@ -43,7 +43,7 @@ pub fn frame<R: Request>(version: i16, request: &R) -> Bytes {
     bytes.freeze()
 }
 
-pub fn decode<R: Request>(version: i16, mut bytes: Bytes) -> R::Response {
+pub(crate) fn decode<R: Request>(version: i16, mut bytes: Bytes) -> R::Response {
     assert_eq!(bytes.get_u32() as usize, bytes.len());
     let header = ResponseHeader::decode(&mut bytes, R::Response::header_version(version));
     assert_eq!(header.expect("it has a header").correlation_id, 7);
@@ -53,18 +53,18 @@ pub fn decode<R: Request>(version: i16, mut bytes: Bytes) -> R::Response {
 }
 
 impl Bench {
-    pub fn new(script: &str) -> Bench {
+    pub(crate) fn new(script: &str) -> Bench {
         let schedule = schedule(script);
         let ports = schedule.brokers.iter().map(|it| (it.id, 9_000 + it.id.0)).collect();
         let cluster = Cluster::new(Run::new(schedule), ports, 1_000);
         Bench { cluster, script: script.to_owned(), answers: BTreeMap::new() }
     }
 
-    pub fn connect(&mut self, broker: i32) -> Socket {
+    pub(crate) fn connect(&mut self, broker: i32) -> Socket {
         self.cluster.accept(NodeId(broker as u16)).expect("there is room")
     }
 
-    pub fn pass(&mut self, millis: u64) {
+    pub(crate) fn pass(&mut self, millis: u64) {
         self.cluster.advance(self.cluster.run().now() + Micros::from_millis(millis));
         for output in self.cluster.take_outputs() {
             let (socket, answer) = match output {
@@ -76,31 +76,36 @@ impl Bench {
     }
 
     /// Lets a line of script happen now.
-    pub fn act(&mut self, action: &str) {
+    pub(crate) fn act(&mut self, action: &str) {
         self.script += &format!("at {}ms {action}\n", self.cluster.run().now().0 / 1_000 + 1);
         assert!(self.cluster.run_mut().add_actions(&schedule(&self.script)));
         self.pass(1);
     }
 
-    pub fn send<R: Request>(&mut self, socket: Socket, version: i16, request: &R) {
+    pub(crate) fn send<R: Request>(&mut self, socket: Socket, version: i16, request: &R) {
         self.cluster.receive(socket, frame(version, request));
     }
 
     /// The next answer on a socket, if it comes within this time.
-    pub fn within(&mut self, millis: u64, socket: Socket) -> Option<Answer> {
+    pub(crate) fn within(&mut self, millis: u64, socket: Socket) -> Option<Answer> {
         (0..millis).find_map(|_| {
             self.pass(1);
             self.answers.get_mut(&socket)?.pop_front()
         })
     }
 
-    pub fn response<R: Request>(&mut self, socket: Socket, version: i16) -> R::Response {
+    pub(crate) fn response<R: Request>(&mut self, socket: Socket, version: i16) -> R::Response {
         let answer = self.within(20_000, socket).expect("an answer comes");
         decode::<R>(version, answer.expect("the connection stays open"))
     }
 
     /// Asks on a new connection.
-    pub fn ask<R: Request>(&mut self, broker: i32, version: i16, request: &R) -> R::Response {
+    pub(crate) fn ask<R: Request>(
+        &mut self,
+        broker: i32,
+        version: i16,
+        request: &R,
+    ) -> R::Response {
         let socket = self.connect(broker);
         self.send(socket, version, request);
         let response = self.response::<R>(socket, version);
@@ -109,7 +114,7 @@ impl Bench {
     }
 
     /// Whether an expectation would hold if the run ended now, and the value that it finds.
-    pub fn check(&self, expectation: &str) -> (bool, String) {
+    pub(crate) fn check(&self, expectation: &str) -> (bool, String) {
         let compiled = compile_live(&format!("{}expect {expectation}\n", self.script));
         let (plan, mut replay) = (compiled.plan.expect("it compiles"), self.replay());
         // The expectation can name a topic that no other line does.
@@ -121,7 +126,7 @@ impl Bench {
     }
 
     /// What the checks of Kafka's guarantees find in the run so far.
-    pub fn violations(&self) -> Vec<String> {
+    pub(crate) fn violations(&self) -> Vec<String> {
         let mut checked = Run::checking(schedule(&self.script), Recording::History);
         self.cluster.run().journal().iter().for_each(|entry| checked.append(entry.clone()));
         checked.advance_to(self.cluster.run().now(), u32::MAX);
@@ -136,7 +141,7 @@ impl Bench {
 
     /// Ends the run, and checks that its script and its journal give the same one, whose past can
     /// be visited too.
-    pub fn end(mut self) -> ProgramLedger {
+    pub(crate) fn end(mut self) -> ProgramLedger {
         self.pass(100);
         let (mut replay, run) = (self.replay(), self.cluster.run_mut());
         run.stop();

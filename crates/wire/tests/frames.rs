@@ -9,9 +9,9 @@ use kafka_protocol::protocol::{Request, StrBytes};
 use uuid::Uuid;
 
 /// A request, and what reads its response.
-pub type Sample = (Bytes, fn(i16, Bytes));
+pub(crate) type Sample = (Bytes, fn(i16, Bytes));
 
-pub fn sample<R: Request>(version: i16, request: &R) -> Sample {
+pub(crate) fn sample<R: Request>(version: i16, request: &R) -> Sample {
     (frame(version, request), |version, bytes| drop(decode::<R>(version, bytes)))
 }
 
@@ -141,7 +141,7 @@ topic __transaction_state replicas=[1,2,3]
 
 /// A cluster with a member and a transactional id, and a sample of each version that it offers.
 /// `more` has further lines for its script.
-pub fn offered(more: &str) -> (Bench, Vec<(i16, Sample)>) {
+pub(crate) fn offered(more: &str) -> (Bench, Vec<(i16, Sample)>) {
     let mut bench = Bench::new(&format!("{more}\n{SINGLE}"));
     let id = bench.ask(1, 12, &samples::metadata("orders")).topics[0].topic_id;
     let member = bench.ask(1, 3, &samples::join(&"".into(), &["range"], "")).member_id;

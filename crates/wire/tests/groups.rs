@@ -10,12 +10,12 @@ use kafka_protocol::protocol::StrBytes;
 
 const BOTH: &[&str] = &["range", "sticky"];
 
-pub fn coordinator(bench: &mut Bench, asked: i32) -> i32 {
+pub(crate) fn coordinator(bench: &mut Bench, asked: i32) -> i32 {
     bench.ask(asked, 3, &samples::find_coordinator(0, 3)).node_id.0
 }
 
 /// Crashes the coordinator, and returns the next.
-pub fn fail_over(bench: &mut Bench, old: i32) -> i32 {
+pub(crate) fn fail_over(bench: &mut Bench, old: i32) -> i32 {
     bench.act(&format!("crash broker {old}"));
     bench.pass(5_000);
     let new = coordinator(bench, old % 3 + 1);
@@ -23,7 +23,7 @@ pub fn fail_over(bench: &mut Bench, old: i32) -> i32 {
     new
 }
 
-pub fn committed(bench: &mut Bench, at: i32) -> i64 {
+pub(crate) fn committed(bench: &mut Bench, at: i32) -> i64 {
     bench.ask(at, 7, &samples::committed(7)).topics[0].partitions[0].committed_offset
 }
 

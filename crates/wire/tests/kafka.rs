@@ -7,13 +7,13 @@ mod logs;
 mod probe;
 mod settings;
 
-pub use batches::Records;
-pub use probe::Probe;
+pub(crate) use batches::Records;
+pub(crate) use probe::Probe;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The real broker's settings.
-pub const ONE_BROKER: &str = "\
+pub(crate) const ONE_BROKER: &str = "\
 brokers 1
 cluster offsets.topic.replication.factor=1 group.initial.rebalance.delay.ms=0
 cluster transaction.state.log.replication.factor=1 transaction.state.log.min.isr=1

@@ -1,6 +1,6 @@
 //! What an operator does with Kafka's tools.
 
-pub mod requests;
+pub(crate) mod requests;
 
 use crate::bench::{Bench, ORDERS};
 use crate::samples::{self, Batch, TRANSACTION, with};

@@ -8,9 +8,9 @@ use kafka_protocol::records::{
 };
 use uuid::Uuid;
 
-pub const TOPIC: TopicName = TopicName(StrBytes::from_static_str("orders"));
-pub const GROUP: GroupId = GroupId(StrBytes::from_static_str("audit"));
-pub const TRANSACTION: TransactionalId = TransactionalId(StrBytes::from_static_str("till"));
+pub(crate) const TOPIC: TopicName = TopicName(StrBytes::from_static_str("orders"));
+pub(crate) const GROUP: GroupId = GroupId(StrBytes::from_static_str("audit"));
+pub(crate) const TRANSACTION: TransactionalId = TransactionalId(StrBytes::from_static_str("till"));
 
 /// A default with some fields set.
 macro_rules! with {
@@ -23,7 +23,7 @@ macro_rules! with {
 pub(crate) use with;
 
 #[derive(Clone, Copy)]
-pub struct Batch {
+pub(crate) struct Batch {
     /// The producer's id and epoch, and the first sequence.
     pub producer: (i64, i16, i32),
     pub is_transactional: bool,
@@ -32,11 +32,11 @@ pub struct Batch {
 }
 
 impl Batch {
-    pub fn of(values: &'static [&'static str]) -> Batch {
+    pub(crate) fn of(values: &'static [&'static str]) -> Batch {
         Batch { producer: (-1, -1, -1), is_transactional: false, timestamp: 5_000, values }
     }
 
-    pub fn bytes(self) -> Bytes {
+    pub(crate) fn bytes(self) -> Bytes {
         let (producer_id, producer_epoch, sequence) = self.producer;
         let record = |(index, value): (i32, &&'static str)| Record {
             transactional: self.is_transactional,
@@ -61,14 +61,14 @@ impl Batch {
     }
 }
 
-pub fn produce(acks: i16, batch: Bytes) -> ProduceRequest {
+pub(crate) fn produce(acks: i16, batch: Bytes) -> ProduceRequest {
     let partition = with!(produce_request::PartitionProduceData { records: Some(batch) });
     let topic =
         with!(produce_request::TopicProduceData { name: TOPIC, partition_data: vec![partition] });
     with!(ProduceRequest { acks: acks, timeout_ms: 10_000, topic_data: vec![topic] })
 }
 
-pub fn fetch(offset: i64, id: Uuid) -> FetchRequest {
+pub(crate) fn fetch(offset: i64, id: Uuid) -> FetchRequest {
     let partition =
         with!(fetch_request::FetchPartition { fetch_offset: offset, partition_max_bytes: 1 << 20 });
     let topic = with!(fetch_request::FetchTopic {
@@ -79,20 +79,20 @@ pub fn fetch(offset: i64, id: Uuid) -> FetchRequest {
     with!(FetchRequest { max_wait_ms: 5, min_bytes: 1, topics: vec![topic] })
 }
 
-pub fn metadata(name: &'static str) -> MetadataRequest {
+pub(crate) fn metadata(name: &'static str) -> MetadataRequest {
     let topic =
         with!(metadata_request::MetadataRequestTopic { name: Some(TopicName(name.into())) });
     with!(MetadataRequest { topics: Some(vec![topic]) })
 }
 
-pub fn list_offsets(timestamp: i64) -> ListOffsetsRequest {
+pub(crate) fn list_offsets(timestamp: i64) -> ListOffsetsRequest {
     let partition = with!(list_offsets_request::ListOffsetsPartition { timestamp: timestamp });
     let topic =
         with!(list_offsets_request::ListOffsetsTopic { name: TOPIC, partitions: vec![partition] });
     with!(ListOffsetsRequest { replica_id: BrokerId(-1), topics: vec![topic] })
 }
 
-pub fn delete_records(offset: i64) -> DeleteRecordsRequest {
+pub(crate) fn delete_records(offset: i64) -> DeleteRecordsRequest {
     use delete_records_request::*;
     let partitions = vec![with!(DeleteRecordsPartition { offset: offset })];
     let topic = with!(DeleteRecordsTopic { name: TOPIC, partitions: partitions });
@@ -100,10 +100,10 @@ pub fn delete_records(offset: i64) -> DeleteRecordsRequest {
 }
 
 /// The kind and the name of what has settings.
-pub type Resource = (i8, StrBytes);
+pub(crate) type Resource = (i8, StrBytes);
 
 /// Each change is `key=value`, `key+=entry`, `key-=entry`, or a key that is to be deleted.
-pub fn alter((kind, name): Resource, changes: &str) -> IncrementalAlterConfigsRequest {
+pub(crate) fn alter((kind, name): Resource, changes: &str) -> IncrementalAlterConfigsRequest {
     use incremental_alter_configs_request::*;
     let config = |change: &str| {
         let mut signs = [("+=", 2), ("-=", 3), ("=", 0)].into_iter();
@@ -120,7 +120,7 @@ pub fn alter((kind, name): Resource, changes: &str) -> IncrementalAlterConfigsRe
     with!(IncrementalAlterConfigsRequest { resources: resources })
 }
 
-pub fn replace(of: Resource, settings: &str) -> AlterConfigsRequest {
+pub(crate) fn replace(of: Resource, settings: &str) -> AlterConfigsRequest {
     use alter_configs_request::*;
     let own = with!(AlterConfigsResource { resource_type: of.0, resource_name: of.1.clone() });
     let configs = alter(of, settings).resources.remove(0).configs.into_iter();
@@ -128,7 +128,7 @@ pub fn replace(of: Resource, settings: &str) -> AlterConfigsRequest {
     with!(AlterConfigsRequest { resources: vec![own.with_configs(configs.collect())] })
 }
 
-pub fn create(name: &'static str, replication_factor: i16) -> CreateTopicsRequest {
+pub(crate) fn create(name: &'static str, replication_factor: i16) -> CreateTopicsRequest {
     let topic = with!(create_topics_request::CreatableTopic {
         name: TopicName(name.into()),
         num_partitions: 2,
@@ -137,7 +137,7 @@ pub fn create(name: &'static str, replication_factor: i16) -> CreateTopicsReques
     with!(CreateTopicsRequest { topics: vec![topic] })
 }
 
-pub fn delete(name: &'static str, version: i16) -> DeleteTopicsRequest {
+pub(crate) fn delete(name: &'static str, version: i16) -> DeleteTopicsRequest {
     let name = TopicName(name.into());
     if version < 6 {
         return with!(DeleteTopicsRequest { topic_names: vec![name] });
@@ -146,7 +146,7 @@ pub fn delete(name: &'static str, version: i16) -> DeleteTopicsRequest {
     with!(DeleteTopicsRequest { topics: vec![topic] })
 }
 
-pub fn grow(name: &'static str, count: i32) -> CreatePartitionsRequest {
+pub(crate) fn grow(name: &'static str, count: i32) -> CreatePartitionsRequest {
     let topic = with!(create_partitions_request::CreatePartitionsTopic {
         name: TopicName(name.into()),
         count: count,
@@ -155,7 +155,7 @@ pub fn grow(name: &'static str, count: i32) -> CreatePartitionsRequest {
     with!(CreatePartitionsRequest { topics: vec![topic] })
 }
 
-pub fn find_coordinator(key_type: i8, version: i16) -> FindCoordinatorRequest {
+pub(crate) fn find_coordinator(key_type: i8, version: i16) -> FindCoordinatorRequest {
     let key = if key_type == 0 { GROUP.0 } else { TRANSACTION.0 };
     match version {
         ..=3 => with!(FindCoordinatorRequest { key_type: key_type, key: key }),
@@ -164,7 +164,7 @@ pub fn find_coordinator(key_type: i8, version: i16) -> FindCoordinatorRequest {
 }
 
 /// Offers assignors, each with the same subscription.
-pub fn join(
+pub(crate) fn join(
     member: &StrBytes,
     assignors: &[&'static str],
     owned: &'static str,
@@ -185,9 +185,12 @@ pub fn join(
     })
 }
 
-pub type Member<'a> = (&'a StrBytes, i32);
+pub(crate) type Member<'a> = (&'a StrBytes, i32);
 
-pub fn sync((member, generation): Member, parts: &[(&StrBytes, &'static str)]) -> SyncGroupRequest {
+pub(crate) fn sync(
+    (member, generation): Member,
+    parts: &[(&StrBytes, &'static str)],
+) -> SyncGroupRequest {
     let part = |&(member, part): &(&StrBytes, &'static str)| {
         with!(sync_group_request::SyncGroupRequestAssignment {
             member_id: member.clone(),
@@ -202,7 +205,7 @@ pub fn sync((member, generation): Member, parts: &[(&StrBytes, &'static str)]) -
     })
 }
 
-pub fn heartbeat((member, generation): Member) -> HeartbeatRequest {
+pub(crate) fn heartbeat((member, generation): Member) -> HeartbeatRequest {
     with!(HeartbeatRequest {
         group_id: GROUP,
         generation_id: generation,
@@ -211,9 +214,9 @@ pub fn heartbeat((member, generation): Member) -> HeartbeatRequest {
 }
 
 /// A consumer's subscription to `orders`.
-pub const OF_ORDERS: &str = "\0\0\0\0\0\x01\0\x06orders\0\0\0\0";
+pub(crate) const OF_ORDERS: &str = "\0\0\0\0\0\x01\0\x06orders\0\0\0\0";
 
-pub fn leave(member: &str, instance: Option<&'static str>) -> LeaveGroupRequest {
+pub(crate) fn leave(member: &str, instance: Option<&'static str>) -> LeaveGroupRequest {
     let member = with!(leave_group_request::MemberIdentity {
         member_id: member.to_owned().into(),
         group_instance_id: instance.map(Into::into),
@@ -222,7 +225,7 @@ pub fn leave(member: &str, instance: Option<&'static str>) -> LeaveGroupRequest 
 }
 
 /// A heartbeat of KIP-848 without news.
-pub fn report(member: &'static str, epoch: i32) -> ConsumerGroupHeartbeatRequest {
+pub(crate) fn report(member: &'static str, epoch: i32) -> ConsumerGroupHeartbeatRequest {
     with!(ConsumerGroupHeartbeatRequest {
         group_id: GROUP,
         member_id: member.into(),
@@ -231,14 +234,14 @@ pub fn report(member: &'static str, epoch: i32) -> ConsumerGroupHeartbeatRequest
 }
 
 /// The heartbeat that joins.
-pub fn enter(member: &'static str) -> ConsumerGroupHeartbeatRequest {
+pub(crate) fn enter(member: &'static str) -> ConsumerGroupHeartbeatRequest {
     report(member, 0)
         .with_rebalance_timeout_ms(10_000)
         .with_subscribed_topic_names(Some(vec![TOPIC]))
         .with_topic_partitions(Some(Vec::new()))
 }
 
-pub fn delete_offset() -> OffsetDeleteRequest {
+pub(crate) fn delete_offset() -> OffsetDeleteRequest {
     let topic = with!(offset_delete_request::OffsetDeleteRequestTopic {
         name: TOPIC,
         partitions: vec![Default::default()],
@@ -246,7 +249,7 @@ pub fn delete_offset() -> OffsetDeleteRequest {
     with!(OffsetDeleteRequest { group_id: GROUP, topics: vec![topic] })
 }
 
-pub fn commit((member, generation): Member, offset: i64) -> OffsetCommitRequest {
+pub(crate) fn commit((member, generation): Member, offset: i64) -> OffsetCommitRequest {
     let partition = with!(offset_commit_request::OffsetCommitRequestPartition {
         committed_offset: offset,
         committed_metadata: Some("note".into()),
@@ -263,7 +266,7 @@ pub fn commit((member, generation): Member, offset: i64) -> OffsetCommitRequest 
     })
 }
 
-pub fn committed(version: i16) -> OffsetFetchRequest {
+pub(crate) fn committed(version: i16) -> OffsetFetchRequest {
     use offset_fetch_request::*;
     if version < 8 {
         let topic = with!(OffsetFetchRequestTopic { name: TOPIC, partition_indexes: vec![0] });
@@ -273,11 +276,11 @@ pub fn committed(version: i16) -> OffsetFetchRequest {
     with!(OffsetFetchRequest { groups: vec![group] })
 }
 
-pub fn init(id: Option<TransactionalId>) -> InitProducerIdRequest {
+pub(crate) fn init(id: Option<TransactionalId>) -> InitProducerIdRequest {
     with!(InitProducerIdRequest { transactional_id: id, transaction_timeout_ms: 60_000 })
 }
 
-pub fn end((id, epoch): (i64, i16), committed: bool) -> EndTxnRequest {
+pub(crate) fn end((id, epoch): (i64, i16), committed: bool) -> EndTxnRequest {
     with!(EndTxnRequest {
         transactional_id: TRANSACTION,
         producer_id: ProducerId(id),

@@ -14,7 +14,7 @@ const BY_NAME: [&str; 8] =
 const AS_ENUM: [&str; 3] = ["group", "thing", "wanted"];
 
 /// The code for all tables, and for the struct `Texts` that holds them.
-pub fn code(tables: &Tables) -> String {
+pub(crate) fn code(tables: &Tables) -> String {
     let (mut out, mut fields, mut values) = (String::new(), String::new(), String::new());
     let mut count = 0;
     for (prefix, table) in tables {
@@ -176,7 +176,7 @@ fn type_name(prefix: &str) -> String {
 
 /// A language file: the edition, then one template per line.
 /// The lines of the tables `left_out` are empty.
-pub fn file(tables: &Tables, language: usize, left_out: &[&str]) -> String {
+pub(crate) fn file(tables: &Tables, language: usize, left_out: &[&str]) -> String {
     let lines = tables.iter().flat_map(|(prefix, table)| {
         let is_left_out = left_out.contains(&prefix.as_str());
         table

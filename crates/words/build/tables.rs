@@ -6,9 +6,9 @@ use fluent_syntax::parser;
 use std::collections::BTreeMap;
 
 /// Ends the name of the field that has a label's shorter wordings, with tabs between them.
-pub const SHORTER: &str = "_shorter";
+pub(crate) const SHORTER: &str = "_shorter";
 
-pub struct Source {
+pub(crate) struct Source {
     pub name: &'static str,
     pub text: String,
 }
@@ -17,7 +17,7 @@ type Messages<'a> = BTreeMap<&'a str, (usize, Message<&'a str>)>;
 
 /// One text in all languages.
 #[derive(Debug, Hash)]
-pub struct Text {
+pub(crate) struct Text {
     /// The names of its variables, in parameter order.
     pub variables: Vec<String>,
     /// One template per language, English first.
@@ -25,13 +25,13 @@ pub struct Text {
 }
 
 /// The texts that share an id prefix, by field name.
-pub type Table = BTreeMap<String, Text>;
+pub(crate) type Table = BTreeMap<String, Text>;
 
 /// All tables by prefix: `page-crash-leader` is `tables["page"]["crash_leader"]`.
-pub type Tables = BTreeMap<String, Table>;
+pub(crate) type Tables = BTreeMap<String, Table>;
 
 /// Returns the tables, or every error found. The first of `languages` must be English.
-pub fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
+pub(crate) fn tables(languages: &[Source]) -> Result<Tables, Vec<String>> {
     let mut problems = Vec::new();
     let read: Vec<Messages> = languages.iter().map(|source| read(source, &mut problems)).collect();
     let (mut tables, english) = (Tables::new(), &read[0]);

@@ -3,7 +3,7 @@
 use fluent_syntax::ast::{Expression, InlineExpression, Pattern, PatternElement, Variant};
 
 /// A text with numbered placeholders.
-pub struct Template {
+pub(crate) struct Template {
     /// As `fill` reads it: `{0}`, `{0|one|many}`.
     pub text: String,
     /// The indices of the variables that are printed, not just used to select a plural form.
@@ -11,7 +11,7 @@ pub struct Template {
 }
 
 /// Converts `pattern` into a template. `variables` are in parameter order.
-pub fn template(pattern: &Pattern<&str>, variables: &[&str]) -> Result<Template, String> {
+pub(crate) fn template(pattern: &Pattern<&str>, variables: &[&str]) -> Result<Template, String> {
     let mut template = Template { text: String::new(), shown: Vec::new() };
     template.add(pattern, variables)?;
     template.shown.sort_unstable();
@@ -20,7 +20,7 @@ pub fn template(pattern: &Pattern<&str>, variables: &[&str]) -> Result<Template,
 }
 
 /// The variables of a text, in order of appearance.
-pub fn variables<'a>(pattern: &Pattern<&'a str>) -> Vec<&'a str> {
+pub(crate) fn variables<'a>(pattern: &Pattern<&'a str>) -> Vec<&'a str> {
     let mut found = Vec::new();
     for element in &pattern.elements {
         match element {

@@ -5,7 +5,7 @@ use crate::fill::fill;
 use crate::{Lang, Wordings};
 
 /// `$who`, `$whom`, `$partition`, `$detail` and `$count`.
-pub type Values<'a> = [&'a str; 5];
+pub(crate) type Values<'a> = [&'a str; 5];
 
 /// A wait as a sentence of a story.
 pub fn wait(lang: Lang, kind: &str, values: Values<'_>) -> String {

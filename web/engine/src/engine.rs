@@ -8,7 +8,7 @@ mod causes;
 mod compare;
 mod contrast;
 mod drawing;
-mod faults;
+pub(crate) mod faults;
 mod flow;
 mod folds;
 mod guarantees;
@@ -32,42 +32,43 @@ mod values;
 mod way_out;
 mod why;
 
-pub use advice::{Advised, tried};
-pub use aftermath::{TRIAL_EVENTS_MAX, later_end, leaves_isr};
-pub use causes::Inquiring;
-pub use compare::{Compared, scheme_name};
-pub use contrast::Contrasted;
-pub use drawing::{Overlaid, Subject};
-pub use faults::{Fault, faults, moved, read_action, roll, words};
-pub use flow::Flowing;
-pub use folds::{folds_of_example, folds_of_lesson};
-pub use language::{complete, explain, hover, reference};
-pub use lessons::{
-    Bet, Block, Goal, Lesson, Step, Style, authors_lesson, bets, is_lesson, lessons,
+pub(crate) use advice::{Advised, tried};
+pub(crate) use aftermath::{TRIAL_EVENTS_MAX, later_end, leaves_isr};
+pub(crate) use causes::Inquiring;
+pub(crate) use compare::Compared;
+pub(crate) use compare::scheme_name;
+pub(crate) use contrast::Contrasted;
+pub(crate) use drawing::Overlaid;
+pub(crate) use faults::{Fault, faults, moved, roll, words};
+pub(crate) use flow::Flowing;
+pub(crate) use folds::{folds_of_example, folds_of_lesson};
+pub(crate) use language::{complete, explain, hover, reference};
+pub(crate) use lessons::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
+pub(crate) use lessons::{authors_lesson, lessons};
+pub(crate) use losses::{added, find_losses, has_failures, is_new, with_remedy};
+pub(crate) use messages::{WINDOWS, Wanted, window};
+pub(crate) use presets::{Preset, find_presets, is_origin_of, matches, preset, preset_of, presets};
+pub(crate) use presets::{find_lessons, first_preset, pages};
+pub(crate) use run::{CutShort, Done, Job};
+pub(crate) use run::{Past, begin_run};
+pub(crate) use script::Script;
+pub(crate) use script::{
+    Edit, edit_between, in_common, insert_action, line_at, replaced, utf16_place, whole_words,
 };
-pub use losses::{added, find_losses, has_failures, is_new, with_remedy};
-pub use messages::{WINDOWS, Wanted, window};
-pub use presets::{
-    Preset, find_lessons, find_presets, first_preset, is_origin_of, matches, pages, preset,
-    preset_of, presets,
-};
-pub use run::{CutShort, Done, Job, Past, begin_run};
-pub use script::{
-    Edit, Script, edit_between, in_common, insert_action, line_at, replaced, utf16_place,
-    whole_words,
-};
-pub use settings::{Listed, Written, chosen, controls_of, edited, set, settings, settings_in};
-pub use title::{example_changed, gist, name, named, plot};
-pub use tokens::{highlight, plain_html};
-pub use values::{dragged, value_menu};
-pub use way_out::WayOut;
+pub(crate) use settings::Listed;
+pub(crate) use settings::{Written, chosen, controls_of, edited, set, settings, settings_in};
+pub(crate) use title::example_changed;
+pub(crate) use title::{gist, name, named, plot};
+pub(crate) use tokens::{highlight, plain_html};
+pub(crate) use values::{dragged, value_menu};
+pub(crate) use way_out::WayOut;
 
-pub use highwater_chart::Theme as PictureTheme;
-pub use highwater_compare::{Comparing, CopiesNeeded, Scheme};
-pub use highwater_explain::counterfactual::Advisor;
-pub use highwater_explain::message::join;
-pub use highwater_search::{
+pub(crate) use highwater_chart::Theme as PictureTheme;
+pub(crate) use highwater_compare::{Comparing, CopiesNeeded, Scheme};
+pub(crate) use highwater_explain::counterfactual::Advisor;
+pub(crate) use highwater_explain::message::join;
+pub(crate) use highwater_search::{
     Deciding, Odds, Preventing, Remedies, SCHEDULES, Searched, Searching, decide,
 };
-pub use highwater_sim::Limit;
-pub use highwater_sim::pause::carry_on;
+pub(crate) use highwater_sim::Limit;
+pub(crate) use highwater_sim::pause::carry_on;

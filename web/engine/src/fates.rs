@@ -7,7 +7,7 @@ use highwater_sim::ledger::{Answer, LateRecord, Ledger, RecordRun, Span, Transac
 use std::cmp::Reverse;
 
 /// Whether records had this fate.
-pub fn occurred(fate: Fate, records: &RecordRun) -> bool {
+fn occurred(fate: Fate, records: &RecordRun) -> bool {
     match fate {
         Fate::Notable => !records.is_ordinary(),
         Fate::Lost => records.is_lost(),
@@ -27,7 +27,7 @@ pub fn occurred(fate: Fate, records: &RecordRun) -> bool {
 }
 
 /// How many records of a ledger had each fate, in the order of [`Fate::ALL`].
-pub fn sums(ledger: &Ledger) -> Vec<(Fate, u64)> {
+pub(crate) fn sums(ledger: &Ledger) -> Vec<(Fate, u64)> {
     let sum =
         |fate: Fate| ledger.producers.iter().map(|own| own.count(|r| occurred(fate, r))).sum();
     Fate::ALL.iter().map(|(fate, _)| (*fate, sum(*fate))).collect()
@@ -36,7 +36,7 @@ pub fn sums(ledger: &Ledger) -> Vec<(Fate, u64)> {
 /// Successive records of one producer with the same fate. Other producers' records may
 /// stand between them in the log.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Listed {
+pub(crate) struct Listed {
     /// The producer's index in the schedule.
     pub producer: usize,
     /// All of them as one run: the first one's place, and times from the first to the last.
@@ -87,7 +87,7 @@ fn similar(a: &RecordRun, b: &RecordRun) -> bool {
 }
 
 /// The records that had a fate, in the order in which they were sent.
-pub fn listed(ledger: &Ledger, fate: Fate) -> Vec<Listed> {
+pub(crate) fn listed(ledger: &Ledger, fate: Fate) -> Vec<Listed> {
     let mut found: Vec<Listed> = Vec::new();
     for (producer, own) in ledger.producers.iter().enumerate() {
         for run in own.runs.iter().filter(|run| occurred(fate, run)) {
@@ -102,7 +102,7 @@ pub fn listed(ledger: &Ledger, fate: Fate) -> Vec<Listed> {
 }
 
 /// Everything unusual about records, the worst first.
-pub fn fates_of(records: &RecordRun) -> Vec<Fate> {
+pub(crate) fn fates_of(records: &RecordRun) -> Vec<Fate> {
     let marked = |fate: &Fate| !matches!(fate, Fate::Notable | Fate::Any);
     let fates = Fate::ALL.iter().map(|(fate, _)| *fate).filter(marked);
     fates.filter(|fate| occurred(*fate, records)).collect()
@@ -110,7 +110,7 @@ pub fn fates_of(records: &RecordRun) -> Vec<Fate> {
 
 /// Rows of one producer with the same fates, in groups. The worst fate comes first, and within a
 /// group the longest wait. Rows of a single partition stay apart.
-pub fn grouped(rows: &[Listed]) -> Vec<Vec<&Listed>> {
+pub(crate) fn grouped(rows: &[Listed]) -> Vec<Vec<&Listed>> {
     let mut rows: Vec<&Listed> = rows.iter().collect();
     order::sort_by_key(&mut rows, |row| Reverse(row.records.late.map(|late| late.latency())));
     let groups = alike(rows, |row| {
@@ -129,6 +129,6 @@ pub fn grouped(rows: &[Listed]) -> Vec<Vec<&Listed>> {
 }
 
 /// In how many partitions the records of these rows are.
-pub fn partitions_of(rows: &[&Listed]) -> usize {
+pub(crate) fn partitions_of(rows: &[&Listed]) -> usize {
     order::distinct(rows.iter().map(|row| row.records.partition)).len()
 }

@@ -6,7 +6,7 @@ use highwater_protocol::{FactId, Time};
 use highwater_sim::{Fact, TraceEvent};
 
 /// The filter that lists only events like this one.
-pub fn filter_of(event: &TraceEvent) -> Filter {
+pub(crate) fn filter_of(event: &TraceEvent) -> Filter {
     match kind(event) {
         Kind::Fault => Filter::Faults,
         Kind::Isr => Filter::Isr,
@@ -23,7 +23,7 @@ pub struct Listing {
 
 impl Listing {
     /// Looks through `facts`. Searching makes every sentence that the filter lets through.
-    pub fn new(
+    pub(crate) fn new(
         facts: &[(FactId, Fact)],
         filter: Filter,
         words: &str,
@@ -46,21 +46,21 @@ impl Listing {
     }
 
     /// The index into the trace of the `place`-th.
-    pub fn index(&self, place: usize) -> Option<usize> {
+    pub(crate) fn index(&self, place: usize) -> Option<usize> {
         self.indices.get(place).map(|i| *i as usize)
     }
 
     /// How many happened up to and at `time`.
-    pub fn count_until(&self, facts: &[(FactId, Fact)], time: Time) -> usize {
+    pub(crate) fn count_until(&self, facts: &[(FactId, Fact)], time: Time) -> usize {
         self.indices.partition_point(|i| facts[*i as usize].1.time <= time)
     }
 
-    pub fn before(&self, facts: &[(FactId, Fact)], time: Time) -> Option<Time> {
+    pub(crate) fn before(&self, facts: &[(FactId, Fact)], time: Time) -> Option<Time> {
         let place = self.indices.partition_point(|i| facts[*i as usize].1.time < time);
         Some(facts[self.index(place.checked_sub(1)?)?].1.time)
     }
 
-    pub fn after(&self, facts: &[(FactId, Fact)], time: Time) -> Option<Time> {
+    pub(crate) fn after(&self, facts: &[(FactId, Fact)], time: Time) -> Option<Time> {
         Some(facts[self.index(self.count_until(facts, time))?].1.time)
     }
 }

@@ -5,12 +5,12 @@
 //! sends them to the interface.
 
 pub mod backend;
-pub mod engine;
-pub mod fates;
-pub mod filter;
+mod engine;
+mod fates;
+mod filter;
 mod presenter;
-pub mod stage;
+mod stage;
 pub mod state;
-pub mod text;
+mod text;
 
 use highwater_web_messages::{AttrValue, i18n, library, msg, shared, storage, view, wire};

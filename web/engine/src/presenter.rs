@@ -34,7 +34,7 @@ use std::any::Any;
 
 /// The data that a view was made from. The view is only made again if that has changed.
 #[derive(Default)]
-pub struct Memo(Option<Box<dyn Any>>);
+pub(crate) struct Memo(Option<Box<dyn Any>>);
 
 impl Memo {
     /// Makes a view from `sources`; `None` if they are the same as last time.
@@ -77,7 +77,7 @@ struct Snapshot<'a> {
 
 impl State {
     /// The view of a part of the page; `None` if it hasn't changed since the last call with `memo`.
-    pub fn answer(&self, query: &Query, memo: &mut Memo) -> Option<View> {
+    pub(crate) fn answer(&self, query: &Query, memo: &mut Memo) -> Option<View> {
         let (lang, script) = (self.lang, &self.script);
         let read = (script.clone(), lang);
         match query {

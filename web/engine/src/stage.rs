@@ -2,7 +2,7 @@
 
 mod status;
 
-pub use status::Status;
+pub(crate) use status::Status;
 
 use highwater_protocol::PartitionId;
 use highwater_protocol::broker::ReplicaView;
@@ -10,7 +10,11 @@ use highwater_sim::view::BrokerView;
 use highwater_sim::{ClusterView, History, Process, ReplicaState, Role};
 
 /// Ascending by the brokers' ids.
-pub fn statuses(view: &ClusterView, history: &History, partition: PartitionId) -> Vec<Status> {
+pub(crate) fn statuses(
+    view: &ClusterView,
+    history: &History,
+    partition: PartitionId,
+) -> Vec<Status> {
     let read = highwater_chart::readout(history, partition, view.time);
     let status = |broker: &BrokerView| {
         let own = read.iter().flat_map(|read| &read.replicas).find(|it| it.broker == broker.broker);
@@ -35,6 +39,6 @@ fn is_offline(broker: &BrokerView, partition: PartitionId) -> bool {
     runs && (broker.offline.contains(&partition) || (failed() && is_without()))
 }
 
-pub fn log_of(broker: &BrokerView, partition: PartitionId) -> Option<&ReplicaView> {
+pub(crate) fn log_of(broker: &BrokerView, partition: PartitionId) -> Option<&ReplicaView> {
     broker.replicas.iter().find(|replica| replica.partition == partition)
 }

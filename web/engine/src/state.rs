@@ -38,11 +38,11 @@ mod unstored;
 mod watching;
 mod window;
 
-pub use comparing::Stage;
-pub use keeping::title_of;
-pub use lessons::Lessons;
-pub use losses::{LossSearch, Prevention};
-pub use records::Records;
+pub(crate) use comparing::Stage;
+pub(crate) use keeping::title_of;
+pub(crate) use lessons::Lessons;
+pub(crate) use losses::{LossSearch, Prevention};
+pub(crate) use records::Records;
 
 use crate::AttrValue;
 use crate::engine::{Done, Inquiring, Job, Preset, Script};
@@ -255,7 +255,7 @@ impl State {
         (state, effects)
     }
 
-    pub fn texts(&self) -> &'static Texts {
+    pub(crate) fn texts(&self) -> &'static Texts {
         i18n::texts(self.lang)
     }
 
@@ -463,17 +463,17 @@ impl State {
     }
 
     /// What the reader asked about, as long as the page stands at its instant.
-    pub fn asked(&self) -> Option<Asked> {
+    pub(crate) fn asked(&self) -> Option<Asked> {
         self.asked.filter(|(time, _)| *time == self.time).map(|(_, asked)| asked)
     }
 
     /// Whether what is on screen comes from an earlier text than the one in the editor.
-    pub fn is_stale(&self) -> bool {
+    pub(crate) fn is_stale(&self) -> bool {
         self.done.is_some() && self.has_errors()
     }
 
     /// How far the run under way has come, and how far it goes, if it takes long enough to say so.
-    pub fn progress(&self) -> Option<(Time, Time)> {
+    pub(crate) fn progress(&self) -> Option<(Time, Time)> {
         let job = self.job.as_ref().filter(|_| !self.is_moving());
         job.map(|job| (job.shared.now.get(), job.shared.end))
     }

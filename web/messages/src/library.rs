@@ -24,7 +24,7 @@ impl ScriptId {
     }
 
     /// Reads what [`Display`](fmt::Display) wrote.
-    pub fn read(text: &str) -> Option<ScriptId> {
+    pub(crate) fn read(text: &str) -> Option<ScriptId> {
         let (page, number) = text.split_once('.')?;
         let hex = |digits| u32::from_str_radix(digits, 16).ok();
         Some(ScriptId { page: hex(page)?, number: hex(number)? })
@@ -51,7 +51,7 @@ pub struct OwnScript {
 
 impl OwnScript {
     /// Reads what [`Display`](fmt::Display) wrote.
-    pub fn read(line: &str) -> Option<OwnScript> {
+    pub(crate) fn read(line: &str) -> Option<OwnScript> {
         let mut fields = line.split('\t');
         let id = ScriptId::read(fields.next()?)?;
         let (example, name, text) = (fields.next()?.to_owned(), fields.next()?, fields.next()?);
@@ -61,7 +61,7 @@ impl OwnScript {
     }
 
     #[must_use]
-    pub fn named(self, name: &str) -> OwnScript {
+    pub(crate) fn named(self, name: &str) -> OwnScript {
         OwnScript { name: tidy(name), ..self }
     }
 

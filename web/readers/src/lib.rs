@@ -8,7 +8,7 @@ mod logs;
 mod lookup;
 mod setup;
 
-pub use charts::Charted;
+pub(crate) use charts::Charted;
 
 use highwater_import::Input;
 use highwater_incident::{Incident, looks_like_log};

@@ -15,7 +15,7 @@ const EVENTS_MAX: usize = 500;
 const PARTITIONS_MAX: usize = 1_000;
 
 /// The answer, and the times of all events.
-pub fn answer(incident: Option<&Incident>, lang: Lang) -> (Answer, Vec<Time>) {
+pub(crate) fn answer(incident: Option<&Incident>, lang: Lang) -> (Answer, Vec<Time>) {
     let t = texts(lang).incident;
     let Some(incident) = incident else {
         let (tone, sentence) = ("neutral".to_owned(), t.nothing_in_page.to_owned());

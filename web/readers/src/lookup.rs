@@ -10,7 +10,7 @@ use highwater_web_messages::brought::{Action, Answer, Does, Item, Section, Subje
 use highwater_words::{Lang, page};
 
 /// The answer to a pasted text, unless that is a script or a setup, or nothing that is known.
-pub fn pasted(input: &Input, lang: Lang) -> Option<Answer> {
+pub(crate) fn pasted(input: &Input, lang: Lang) -> Option<Answer> {
     let asks = is_question(input.text);
     let found = (asks || !is_own(input)).then(|| ask(input.text, lang))?;
     let is_setup = || Survey::new(&[*input], &[Source::Named], None).has_something();
@@ -19,11 +19,11 @@ pub fn pasted(input: &Input, lang: Lang) -> Option<Answer> {
 }
 
 /// A Chinese question is answered in Chinese, whatever the page's language.
-pub fn ask(text: &str, lang: Lang) -> Reply {
+pub(crate) fn ask(text: &str, lang: Lang) -> Reply {
     highwater_lookup::ask(text, highwater_lookup::language(text, lang))
 }
 
-pub fn answer(reply: &Reply, lang: Lang) -> Answer {
+pub(crate) fn answer(reply: &Reply, lang: Lang) -> Answer {
     let mut answer = listed(reply.answer.clone(), lang);
     if let Some(lead) = reply.lead() {
         let heading = std::mem::replace(&mut answer.sentence, lead.to_owned());

@@ -11,7 +11,7 @@ use highwater_words::{Lang, texts};
 /// A larger file isn't shown.
 const EDITED_BYTES_MAX: usize = 300_000;
 
-pub fn answer(all: &[Input], lang: Lang) -> Answer {
+pub(crate) fn answer(all: &[Input], lang: Lang) -> Answer {
     let sources = survey::sources(all);
     let is_named = sources.first() == Some(&Source::Named);
     let inputs: Vec<Input> =
@@ -48,7 +48,7 @@ pub fn answer(all: &[Input], lang: Lang) -> Answer {
 }
 
 /// The usual ending of a file with this text.
-pub fn ending(input: &Input) -> &'static str {
+pub(crate) fn ending(input: &Input) -> &'static str {
     let read = highwater_import::read(&[*input], None);
     let mut lines = input.text.lines().map(str::trim);
     let first = lines.find(|it| !it.is_empty() && !it.starts_with('#')).unwrap_or_default();

@@ -22,7 +22,7 @@ thread_local! {
 
 /// What the engine can ask of the browser.
 #[derive(Clone)]
-pub struct Browser {
+pub(crate) struct Browser {
     pub store: Store,
     pub port: Shared<Port>,
     pub on: Callback<Msg>,
@@ -30,7 +30,7 @@ pub struct Browser {
 
 impl Browser {
     /// Shows the engine's answers and carries out its effects, in order.
-    pub fn hear(&self, response: Response) {
+    pub(crate) fn hear(&self, response: Response) {
         for effect in self.store.hear(response) {
             self.carry_out(effect);
         }
@@ -136,7 +136,7 @@ impl Browser {
 }
 
 /// Carries out an effect if it only waits. A guest of the engine may do nothing else.
-pub fn keep_time(effect: Effect, on: Callback<Msg>) {
+pub(crate) fn keep_time(effect: Effect, on: Callback<Msg>) {
     match effect {
         Effect::NextFrame => clock::next_frame(move |now| on.emit(Msg::Frame(now))),
         Effect::After(millis, msg) => drop(clock::after(millis, move || on.emit(msg))),
@@ -145,7 +145,11 @@ pub fn keep_time(effect: Effect, on: Callback<Msg>) {
 }
 
 /// Loads a language for the page and its engine. `then` has the message to send, by whether it did.
-pub fn load_texts(store: Store, lang: Lang, then: impl FnOnce(bool) -> Option<Msg> + 'static) {
+pub(crate) fn load_texts(
+    store: Store,
+    lang: Lang,
+    then: impl FnOnce(bool) -> Option<Msg> + 'static,
+) {
     wasm_bindgen_futures::spawn_local(async move {
         let fetched = texts::fetch(lang).await;
         let loaded = fetched.map(|(lang, file)| store.request(Request::Texts(lang, file)));

@@ -14,7 +14,7 @@ thread_local! {
     static ASIDE: RefCell<Callback<Msg>> = RefCell::default();
 }
 
-pub fn send_aside(to: Callback<Msg>) {
+pub(crate) fn send_aside(to: Callback<Msg>) {
     ASIDE.set(to);
 }
 
@@ -31,7 +31,7 @@ fn send(msg: Msg, on: &Callback<Msg>) {
 }
 
 /// Listens to the window for as long as there is a page.
-pub fn listen(on: &Callback<Msg>) {
+pub(crate) fn listen(on: &Callback<Msg>) {
     for turn in ["pointerdown", "focusin"] {
         let to = on.clone();
         hear(turn, move |event: Event| {

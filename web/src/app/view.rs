@@ -23,7 +23,7 @@ use highwater_protocol::Time;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
-pub struct AppProps {
+pub(crate) struct AppProps {
     pub store: Store,
     /// The way to the editor.
     pub port: Shared<Port>,
@@ -33,7 +33,7 @@ pub struct AppProps {
 }
 
 #[component]
-pub fn App(props: &AppProps) -> Html {
+pub(crate) fn App(props: &AppProps) -> Html {
     use_root(&props.store);
     html! {
         <ContextProvider<Store> context={props.store.clone()}>

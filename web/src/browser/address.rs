@@ -15,12 +15,12 @@ pub(crate) fn notice() -> Option<String> {
 }
 
 /// The fragment with its `#`, empty if there is none.
-pub fn fragment() -> String {
+pub(crate) fn fragment() -> String {
     super::window().location().hash().unwrap_or_default()
 }
 
 /// Replaces the fragment (with its `#`) without a new entry in the history.
-pub fn replace_fragment(fragment: &str) {
+pub(crate) fn replace_fragment(fragment: &str) {
     if let Ok(history) = super::window().history() {
         // Refused where the address is not the page's own, and when called too often.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(fragment));
@@ -29,25 +29,25 @@ pub fn replace_fragment(fragment: &str) {
 }
 
 /// Marks the fragment as that of an earlier script, until it is replaced. A reload keeps the mark.
-pub fn outdate() {
+pub(crate) fn outdate() {
     if let Some(history) = super::window().history().ok().filter(|_| !is_outdated()) {
         let _ = history.replace_state(&JsValue::TRUE, "");
     }
 }
 
-pub fn is_outdated() -> bool {
+pub(crate) fn is_outdated() -> bool {
     super::window().history().and_then(|history| history.state()).is_ok_and(|it| it.is_truthy())
 }
 
 /// Begins another entry in the history, with the present address at first.
-pub fn next_entry() {
+pub(crate) fn next_entry() {
     if let Ok(history) = super::window().history() {
         let _ = history.push_state(&JsValue::NULL, "");
     }
 }
 
 /// The address without query and fragment: the public one, if this copy of the page names it.
-pub fn base() -> String {
+pub(crate) fn base() -> String {
     let public = super::dom::query("link[rel=canonical]");
     if let Some(public) = public.and_then(|link| link.get_attribute("href")) {
         return public;
@@ -58,7 +58,7 @@ pub fn base() -> String {
 }
 
 /// The value of a query parameter, empty for one without value; `None` if it is not there.
-pub fn query(name: &str) -> Option<String> {
+pub(crate) fn query(name: &str) -> Option<String> {
     let search = super::window().location().search().ok()?;
     let pairs = search.trim_start_matches('?').split('&');
     let mut pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
@@ -66,7 +66,7 @@ pub fn query(name: &str) -> Option<String> {
 }
 
 /// The languages that the reader's browser asks for, the best first.
-pub fn languages() -> Vec<String> {
+pub(crate) fn languages() -> Vec<String> {
     let list = super::window().navigator().languages();
     list.iter().filter_map(|tag| tag.as_string()).collect()
 }

@@ -36,13 +36,13 @@ thread_local! {
     static CATCHER: OnceCell<Catcher> = const { OnceCell::new() };
 }
 
-pub enum Brought {
+pub(crate) enum Brought {
     Files(Vec<File>),
     Text(String),
 }
 
 /// Catches them for as long as there is a page.
-pub fn listen(take: fn(Brought)) {
+pub(crate) fn listen(take: fn(Brought)) {
     let files = |all: &JsValue| Array::from(all).iter().map(JsCast::unchecked_into).collect();
     let take = Closure::<dyn Fn(JsValue)>::new(move |it: JsValue| {
         take(it.as_string().map_or_else(|| Brought::Files(files(&it)), Brought::Text));
@@ -55,12 +55,12 @@ pub fn listen(take: fn(Brought)) {
 }
 
 /// Opens the browser's window for choosing files, or a folder.
-pub fn choose(is_folder: bool) {
+pub(crate) fn choose(is_folder: bool) {
     CATCHER.with(|catcher| catcher.get().into_iter().for_each(|it| it.choose(is_folder)));
 }
 
 /// Takes a file as if it had been dropped, unless it is a script or a lesson.
-pub async fn take_if_foreign(file: &File) -> bool {
+pub(crate) async fn take_if_foreign(file: &File) -> bool {
     let Some(taken) = CATCHER.with(|catcher| Some(catcher.get()?.take_if_foreign(file))) else {
         return false;
     };
@@ -68,7 +68,7 @@ pub async fn take_if_foreign(file: &File) -> bool {
 }
 
 /// Reads a file, as far as the page reads one.
-pub async fn import(file: &File) -> Option<Own> {
+pub(crate) async fn import(file: &File) -> Option<Own> {
     // One byte more than the limit shows that a file is too large.
     let part = file.slice_with_f64_and_f64(0.0, (FILE_MAX + 1) as f64).ok()?;
     let bytes = Uint8Array::new(&JsFuture::from(part.array_buffer()).await.ok()?).to_vec();
@@ -76,11 +76,11 @@ pub async fn import(file: &File) -> Option<Own> {
     Some(Own::ImportFile { bytes, text })
 }
 
-pub fn file(name: &str, text: &str) -> File {
+pub(crate) fn file(name: &str, text: &str) -> File {
     File::new_with_str_sequence(&Array::of1(&text.into()), name).expect("any text makes a file")
 }
 
-pub enum Reply {
+pub(crate) enum Reply {
     Heard(Heard),
     /// The share of the logs that is read.
     Progress(f64),
@@ -89,13 +89,13 @@ pub enum Reply {
 
 /// The readers' program, which runs in a worker if the page can have one.
 #[derive(Clone)]
-pub struct Readers {
+pub(crate) struct Readers {
     send: Function,
     pub lang: Lang,
 }
 
 impl Readers {
-    pub fn start(lang: Lang, hear: fn(Reply)) -> Readers {
+    pub(crate) fn start(lang: Lang, hear: fn(Reply)) -> Readers {
         let hear = Closure::<dyn Fn(JsValue)>::new(move |reply: JsValue| {
             hear(match (reply.as_f64(), reply.dyn_ref::<Uint8Array>()) {
                 (Some(share), _) => Reply::Progress(share),
@@ -111,7 +111,12 @@ impl Readers {
     }
 
     /// Reads files, or else looks a text up. Unless it `checks`, a script is only opened.
-    pub fn ask(&self, files: impl Iterator<Item = File>, checks: bool, search: Option<&str>) {
+    pub(crate) fn ask(
+        &self,
+        files: impl Iterator<Item = File>,
+        checks: bool,
+        search: Option<&str>,
+    ) {
         let (question, search) = (Object::new(), search.map_or(JsValue::UNDEFINED, JsValue::from));
         for (name, value) in [
             ("files", files.collect::<Array>().into()),
@@ -125,16 +130,16 @@ impl Readers {
     }
 
     /// Sends requests about the charts of logs.
-    pub fn request(&self, bytes: &[u8]) {
+    pub(crate) fn request(&self, bytes: &[u8]) {
         self.post(&Uint8Array::from(bytes));
     }
 
     /// Asks for the lines around one of a log.
-    pub fn quote(&self, file: &str, line: u32) {
+    pub(crate) fn quote(&self, file: &str, line: u32) {
         self.post(&Array::of2(&file.into(), &line.into()));
     }
 
-    pub fn stop(self) {
+    pub(crate) fn stop(self) {
         self.post(&"stop".into());
     }
 }

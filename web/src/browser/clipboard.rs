@@ -6,7 +6,7 @@ use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
-pub const TEXT: &str = "text/plain";
+pub(crate) const TEXT: &str = "text/plain";
 
 // From `web/js/src/start/clipboard.js`.
 #[wasm_bindgen(js_namespace = ["highwaterStart", "clipboard"])]
@@ -18,7 +18,7 @@ extern "C" {
 }
 
 /// Reserves the clipboard if this form goes there.
-pub fn reserve_for(form: Share) {
+pub(crate) fn reserve_for(form: Share) {
     match form {
         Share::Picture => reserve("image/png"),
         _ if !form.is_file() => reserve(TEXT),
@@ -28,6 +28,6 @@ pub fn reserve_for(form: Share) {
 
 /// Copies `text` after [`reserve`]; tells whether it worked. In a frame without permission it does
 /// not.
-pub async fn copy(text: &str) -> bool {
+pub(crate) async fn copy(text: &str) -> bool {
     JsFuture::from(copy_text(text)).await.is_ok_and(|worked| worked.is_truthy())
 }

@@ -14,12 +14,12 @@ extern "C" {
 }
 
 /// Calls `then` with the time of the next frame. A hidden page has no frames.
-pub fn next_frame(then: impl FnOnce(f64) + 'static) {
+pub(crate) fn next_frame(then: impl FnOnce(f64) + 'static) {
     let then = Closure::once_into_js(then);
     let _ = super::window().request_animation_frame(then.unchecked_ref());
 }
 
 /// Calls `then` after `millis`; gives a handle to [`cancel`].
-pub fn after(millis: i32, then: impl FnOnce() + 'static) -> i32 {
+pub(crate) fn after(millis: i32, then: impl FnOnce() + 'static) -> i32 {
     set_timeout(Closure::once_into_js(then).unchecked_ref(), millis)
 }

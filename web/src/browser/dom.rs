@@ -15,12 +15,12 @@ fn target<T: JsCast>(event: &Event) -> Option<T> {
 }
 
 /// Whether the event at hand is the second half of a double click.
-pub fn is_repeated_click() -> bool {
+pub(crate) fn is_repeated_click() -> bool {
     super::window().event().dyn_ref::<MouseEvent>().is_some_and(|click| click.detail() > 1)
 }
 
 /// The value of the field or list that an event comes from.
-pub fn value(event: &Event) -> String {
+pub(crate) fn value(event: &Event) -> String {
     target::<HtmlInputElement>(event)
         .map(|input| input.value())
         .or_else(|| target::<HtmlSelectElement>(event).map(|select| select.value()))
@@ -29,7 +29,7 @@ pub fn value(event: &Event) -> String {
 }
 
 /// Lets the reader choose a file of this device, and hands over a script, a lesson or a picture.
-pub fn open_file(then: impl FnOnce(Own) + 'static) {
+pub(crate) fn open_file(then: impl FnOnce(Own) + 'static) {
     // It belongs to no part of the page: a menu closes when the browser's window opens.
     let field = super::document().create_element("input").ok();
     let Some(field) = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok()) else {
@@ -53,37 +53,37 @@ pub fn open_file(then: impl FnOnce(Own) + 'static) {
 }
 
 /// Chooses `value` in the list that matches the selector, if it has that value.
-pub fn choose(selector: &str, value: &str) {
+pub(crate) fn choose(selector: &str, value: &str) {
     if let Some(list) = query(selector).and_then(|e| e.dyn_into::<HtmlSelectElement>().ok()) {
         list.set_value(value);
     }
 }
 
 /// Whether keys pressed there belong to the element itself, not to the page.
-pub fn takes_keys(event: &Event) -> bool {
+pub(crate) fn takes_keys(event: &Event) -> bool {
     let own = "input:not([type=range]), textarea, select, [contenteditable=true], [role=menu]";
     is_within(event, own)
 }
 
 /// Whether a key that presses buttons would press the element.
-pub fn is_pressable(event: &Event) -> bool {
+pub(crate) fn is_pressable(event: &Event) -> bool {
     is_within(event, "button, a, summary, [role=button]")
 }
 
 /// Whether the focus, as an event tells, leaves an element. The element must be able to take the
 /// focus, for a click on it not to count as leaving.
-pub fn is_left(within: Option<Node>, event: &web_sys::FocusEvent) -> bool {
+pub(crate) fn is_left(within: Option<Node>, event: &web_sys::FocusEvent) -> bool {
     let to = event.related_target().and_then(|to| to.dyn_into::<Node>().ok());
     within.is_none_or(|within| to.is_none_or(|to| !within.contains(Some(&to))))
 }
 
-pub fn query(selector: &str) -> Option<Element> {
+pub(crate) fn query(selector: &str) -> Option<Element> {
     super::document().query_selector(selector).ok().flatten()
 }
 
 /// Where a pointer is in a picture that fills the element, and may be drawn smaller or larger than
 /// its own `width`.
-pub fn place_in(element: &Element, width: f64, event: &MouseEvent) -> (f64, f64) {
+pub(crate) fn place_in(element: &Element, width: f64, event: &MouseEvent) -> (f64, f64) {
     let rect = element.get_bounding_client_rect();
     let scale = width / rect.width().max(1.0);
     let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
@@ -91,33 +91,33 @@ pub fn place_in(element: &Element, width: f64, event: &MouseEvent) -> (f64, f64)
 }
 
 /// Removes the first element that matches.
-pub fn remove(selector: &str) {
+pub(crate) fn remove(selector: &str) {
     if let Some(element) = query(selector) {
         element.remove();
     }
 }
 
 /// Gives the focus to the first element that matches.
-pub fn focus(selector: &str) {
+pub(crate) fn focus(selector: &str) {
     if let Some(element) = query(selector).and_then(|e| e.dyn_into::<HtmlElement>().ok()) {
         let _ = element.focus();
     }
 }
 
-pub fn focus_on(element: Option<HtmlElement>) {
+pub(crate) fn focus_on(element: Option<HtmlElement>) {
     if let Some(element) = element {
         let _ = element.focus();
     }
 }
 
 /// Whether an element, or something in it, has the focus.
-pub fn has_focus(element: Option<Node>) -> bool {
+pub(crate) fn has_focus(element: Option<Node>) -> bool {
     let active = super::document().active_element();
     element.is_some_and(|element| element.contains(active.as_deref()))
 }
 
 /// Gives the focus to a field, with all of its text selected.
-pub fn select(field: Option<HtmlInputElement>) {
+pub(crate) fn select(field: Option<HtmlInputElement>) {
     if let Some(field) = field {
         let _ = field.focus();
         field.select();
@@ -125,7 +125,7 @@ pub fn select(field: Option<HtmlInputElement>) {
 }
 
 /// Clicks the first element that matches. False if there is none.
-pub fn click(within: &Element, selector: &str) -> bool {
+pub(crate) fn click(within: &Element, selector: &str) -> bool {
     let found = within.query_selector(selector).ok().flatten();
     let found = found.and_then(|element| element.dyn_into::<HtmlElement>().ok());
     found.inspect(HtmlElement::click).is_some()
@@ -133,7 +133,7 @@ pub fn click(within: &Element, selector: &str) -> bool {
 
 /// Moves the focus through the elements that match, as arrow keys, Home and End ask. False if `key`
 /// is another one.
-pub fn walk(within: &Element, selector: &str, key: &str) -> bool {
+pub(crate) fn walk(within: &Element, selector: &str, key: &str) -> bool {
     let Ok(items) = within.query_selector_all(selector) else { return false };
     let items: Vec<Node> = (0..items.length()).filter_map(|i| items.get(i)).collect();
     // A row may hold more than the item itself.
@@ -155,13 +155,13 @@ pub fn walk(within: &Element, selector: &str, key: &str) -> bool {
     true
 }
 
-pub fn matches_media(query: &str) -> bool {
+pub(crate) fn matches_media(query: &str) -> bool {
     super::window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
 /// Puts an element of fixed position beside the first element that matches: above or below it,
 /// wherever there is more room, and within the window.
-pub fn float(element: &HtmlElement, beside: &str) {
+pub(crate) fn float(element: &HtmlElement, beside: &str) {
     const GAP: f64 = 6.0;
     let root = super::document().document_element();
     let (Some(anchor), Some(root)) = (query(beside), root) else { return };
@@ -189,7 +189,7 @@ thread_local! {
 
 /// Gives the focus to the part of this name, and scrolls as little as it takes to have it in sight.
 /// Of a long part, the beginning is enough.
-pub fn reveal(name: &str) {
+pub(crate) fn reveal(name: &str) {
     let element = query(&format!("[data-testid={name}]"));
     let Some(part) = element.and_then(|it| it.dyn_into::<HtmlElement>().ok()) else { return };
     let options = FocusOptions::new();
@@ -222,44 +222,44 @@ fn scroll_to(part: HtmlElement) {
 }
 
 /// Scrolls as little as it takes to have the first element that matches in sight.
-pub fn bring_into_sight(selector: &str) {
+pub(crate) fn bring_into_sight(selector: &str) {
     let options = ScrollIntoViewOptions::new();
     options.set_block(ScrollLogicalPosition::Nearest);
     query(selector).inspect(|it| it.scroll_into_view_with_scroll_into_view_options(&options));
 }
 
 /// Whether an event comes from within an element that matches.
-pub fn is_within(event: &Event, selector: &str) -> bool {
+pub(crate) fn is_within(event: &Event, selector: &str) -> bool {
     target::<Element>(event).is_some_and(|it| it.closest(selector).ok().flatten().is_some())
 }
 
 /// Selects the button that opened what lies over the page, if anything does.
-pub fn opener() -> Option<String> {
+pub(crate) fn opener() -> Option<String> {
     query("[data-opener]")?.get_attribute("data-opener")
 }
 
 /// Whether the reader turns to something beside it. The button itself closes it by a click.
-pub fn leaves_popup(event: &Event) -> bool {
+pub(crate) fn leaves_popup(event: &Event) -> bool {
     let place = query("[data-opener]").and_then(|popup| popup.parent_element());
     place.is_some_and(|place| !place.contains(target::<Node>(event).as_ref()))
 }
 
 /// The root element's attribute that is there while single characters are no shortcuts.
-pub const SHORTCUTS: &str = "data-no-shortcuts";
+pub(crate) const SHORTCUTS: &str = "data-no-shortcuts";
 
-pub fn root(name: &str) -> Option<String> {
+pub(crate) fn root(name: &str) -> Option<String> {
     super::document().document_element()?.get_attribute(name)
 }
 
 /// Sets a length of the style sheet for the whole page, or leaves it to the style sheet again.
-pub fn set_length(name: &str, pixels: Option<i32>) {
+pub(crate) fn set_length(name: &str, pixels: Option<i32>) {
     let root =
         super::document().document_element().and_then(|it| it.dyn_into::<HtmlElement>().ok());
     let value = pixels.map_or_else(String::new, |pixels| format!("{pixels}px"));
     let _ = root.map(|root| root.style().set_property(name, &value));
 }
 
-pub fn set_root(name: &str, value: Option<&str>) {
+pub(crate) fn set_root(name: &str, value: Option<&str>) {
     let Some(root) = super::document().document_element() else { return };
     let _ = match value {
         // Setting the same value again would make the browser recalculate styles.

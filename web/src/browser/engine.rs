@@ -12,7 +12,7 @@ extern "C" {
 }
 
 /// Starts the engine. `hear` gets what it sends. Returns the way to send it something.
-pub fn connect(hear: impl Fn(&[u8]) + 'static) -> impl Fn(&[u8]) {
+pub(crate) fn connect(hear: impl Fn(&[u8]) + 'static) -> impl Fn(&[u8]) {
     let receive: Closure<dyn Fn(Uint8Array)> = Closure::new(move |bytes: Uint8Array| {
         hear(&bytes.to_vec());
     });

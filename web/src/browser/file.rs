@@ -34,19 +34,19 @@ fn file() -> Option<ScriptFile> {
 }
 
 /// The file as one of the reader's scripts.
-pub fn script() -> Option<OwnScript> {
+pub(crate) fn script() -> Option<OwnScript> {
     let file = file()?;
     let id = ScriptId { page: file.page(), number: 0 };
     Some(OwnScript { id, name: file.name(), example: String::new(), text: file.text().into() })
 }
 
 /// Begins to save a text. [`listen`] hears whether that worked.
-pub fn keep(text: &str) {
+pub(crate) fn keep(text: &str) {
     file().inspect(|file| file.keep(text));
 }
 
 /// Tells the engine what becomes of the file.
-pub fn listen(on: &Callback<Msg>) {
+pub(crate) fn listen(on: &Callback<Msg>) {
     let (Some(file), on) = (file(), on.clone()) else { return };
     let tell = Closure::<dyn Fn(String)>::new(move |news: String| {
         let Some(script) = script() else { return };

@@ -19,7 +19,7 @@ extern "C" {
 }
 
 /// The lessons in a language. `None` if they or the parser don't load.
-pub async fn load(lang: Lang) -> Option<Vec<Markdown>> {
+pub(crate) async fn load(lang: Lang) -> Option<Vec<Markdown>> {
     // Both load at the same time.
     let parser = markdown_parser();
     let file = texts::read(&format!("lessons-{}", lang.tag())).await?;
@@ -28,7 +28,7 @@ pub async fn load(lang: Lang) -> Option<Vec<Markdown>> {
 }
 
 /// `None` if the parser doesn't load.
-pub async fn parse(text: &str) -> Option<Markdown> {
+pub(crate) async fn parse(text: &str) -> Option<Markdown> {
     call(&loaded(markdown_parser()).await?, text)
 }
 

@@ -21,29 +21,29 @@ extern "C" {
 }
 
 /// The colours that the page has now.
-pub fn theme() -> Theme {
+pub(crate) fn theme() -> Theme {
     let is_dark = dom::matches_media("(prefers-color-scheme: dark)");
     chosen_theme().unwrap_or(if is_dark { Theme::Dark } else { Theme::Light })
 }
 
 /// `None` if the page follows the reader's system.
-pub fn chosen_theme() -> Option<Theme> {
+pub(crate) fn chosen_theme() -> Option<Theme> {
     dom::root("data-theme").and_then(|name| Theme::from_word(&name))
 }
 
-pub fn svg(document: &str) -> String {
+pub(crate) fn svg(document: &str) -> String {
     let text: String = js_sys::encode_uri_component(document).into();
     format!("data:image/svg+xml;charset=utf-8,{text}")
 }
 
 /// An address that holds an SVG document as a PNG, with the script that it carries.
-pub async fn png(svg: &str) -> Option<String> {
+pub(crate) async fn png(svg: &str) -> Option<String> {
     JsFuture::from(make_png(svg)).await.ok()?.as_string()
 }
 
 /// An address that holds these frames as a GIF. `progress` gets the percent that are done, and says
 /// whether to go on.
-pub async fn gif(
+pub(crate) async fn gif(
     frames: &[(String, u32)],
     progress: impl Fn(u32) -> bool + 'static,
 ) -> Option<String> {
@@ -53,7 +53,7 @@ pub async fn gif(
 }
 
 /// Puts an SVG document on the reserved clipboard as a PNG.
-pub async fn copy(svg: &str) -> Saved {
+pub(crate) async fn copy(svg: &str) -> Saved {
     match JsFuture::from(copy_png(svg)).await.map(|address| address.as_string()) {
         Ok(None) => Saved::File,
         Ok(Some(address)) => Saved::Blocked(address),
@@ -62,7 +62,7 @@ pub async fn copy(svg: &str) -> Saved {
 }
 
 /// Saves what is at an address, if it could be made.
-pub fn save_if_made(address: Option<String>, name: &str) -> Saved {
+pub(crate) fn save_if_made(address: Option<String>, name: &str) -> Saved {
     match address {
         None => Saved::Failed,
         Some(address) if save(&address, name) => Saved::File,
@@ -71,7 +71,7 @@ pub fn save_if_made(address: Option<String>, name: &str) -> Saved {
 }
 
 /// Saves what is at `address` as a file. False in a sandbox, where browsers ignore it.
-pub fn save(address: &str, name: &str) -> bool {
+pub(crate) fn save(address: &str, name: &str) -> bool {
     // A page from disk has no origin either.
     let is_from_disk = super::window().location().protocol().is_ok_and(|it| it == "file:");
     if super::window().origin() == "null" && !is_from_disk {

@@ -19,15 +19,15 @@ fn told(name: &str) -> Option<String> {
 }
 
 /// Whether this page is such a file.
-pub fn is_open() -> bool {
+pub(crate) fn is_open() -> bool {
     told("view").is_some()
 }
 
-pub fn scenario() -> Option<Scenario> {
+pub(crate) fn scenario() -> Option<Scenario> {
     Some(Scenario { text: told("text")?, view: told("view")? })
 }
 
 /// An address that holds a file with this scenario; `None` if its template can't be loaded.
-pub async fn page(Scenario { text, view }: &Scenario) -> Option<String> {
+pub(crate) async fn page(Scenario { text, view }: &Scenario) -> Option<String> {
     JsFuture::from(web_page(text, view)).await.ok()?.as_string()
 }

@@ -6,7 +6,7 @@ use highwater_web_messages::shelf::{self, Shelf};
 use std::cell::Cell;
 use web_sys::Storage;
 
-pub use highwater_web_messages::storage::*;
+pub(crate) use highwater_web_messages::storage::*;
 
 thread_local! {
     /// The time of the last change, so that two in one millisecond keep their order.
@@ -17,16 +17,16 @@ fn storage() -> Option<Storage> {
     super::window().local_storage().ok().flatten()
 }
 
-pub fn load(key: &str) -> Option<String> {
+pub(crate) fn load(key: &str) -> Option<String> {
     storage()?.get_item(key).ok().flatten()
 }
 
 /// Keeps `value` under `key`. False where storage is full or forbidden: the page goes on without.
-pub fn save(key: &str, value: &str) -> bool {
+pub(crate) fn save(key: &str, value: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(key, value).is_ok())
 }
 
-pub fn forget(key: &str) {
+pub(crate) fn forget(key: &str) {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(key);
     }
@@ -54,12 +54,12 @@ impl Shelf for Local {
 }
 
 /// The scripts in the browser's storage.
-pub fn library() -> Library {
+pub(crate) fn library() -> Library {
     shelf::library(&Local)
 }
 
 /// Changes a stored script. Returns whether that worked; `None` for a file, which answers later.
-pub fn store(change: Change) -> Option<bool> {
+pub(crate) fn store(change: Change) -> Option<bool> {
     if change.id().is_file() {
         if let Change::Keep(script) = change {
             file::keep(&script.text);

@@ -13,7 +13,7 @@ extern "C" {
 }
 
 /// Loads the file of a language, for the page and for its engine. `None` if that fails.
-pub async fn fetch(lang: Lang) -> Option<(Lang, String)> {
+pub(crate) async fn fetch(lang: Lang) -> Option<(Lang, String)> {
     let file = read(lang.tag()).await?;
     load(lang, file.clone().leak()).then_some((lang, file))
 }

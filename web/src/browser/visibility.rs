@@ -5,7 +5,7 @@ use web_sys::{IntersectionObserver, IntersectionObserverEntry};
 
 /// Calls `then` now and after every change, for as long as there is a page. Not at all if the
 /// browser can't observe it.
-pub fn watch(mut then: impl FnMut(bool) + 'static) {
+pub(crate) fn watch(mut then: impl FnMut(bool) + 'static) {
     let callback: Closure<dyn FnMut(js_sys::Array)> =
         Closure::new(move |entries: js_sys::Array| {
             if let Ok(last) = entries.pop().dyn_into::<IntersectionObserverEntry>() {
@@ -19,7 +19,7 @@ pub fn watch(mut then: impl FnMut(bool) + 'static) {
 }
 
 /// Calls `then` whenever the browser's tab is hidden or shown.
-pub fn watch_tab(mut then: impl FnMut(bool) + 'static) {
+pub(crate) fn watch_tab(mut then: impl FnMut(bool) + 'static) {
     let callback: Closure<dyn FnMut()> = Closure::new(move || then(!super::document().hidden()));
     let callback = callback.into_js_value();
     let _ = super::document()

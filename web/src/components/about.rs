@@ -7,7 +7,7 @@ use crate::view::{Query, View};
 use yew::prelude::*;
 
 #[component]
-pub fn About() -> Html {
+pub(crate) fn About() -> Html {
     let view = use_view(Query::About);
     let View::About(about) = &*view else { return Html::default() };
     let source = |(name, url): &(AttrValue, AttrValue)| {
@@ -21,7 +21,7 @@ pub fn About() -> Html {
 }
 
 #[component]
-pub fn Related() -> Html {
+pub(crate) fn Related() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::About);
     let View::About(about) = &*view else { return Html::default() };

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// What was tried against each harm.
 #[component]
-pub fn AdviceList() -> Html {
+pub(crate) fn AdviceList() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Advice);
     let View::Advice(Advice { tried, finished, first, harms }) = &*view else {
@@ -65,7 +65,7 @@ fn item(ui: &Ui, suggestion: &Suggestion, x: &'static Texts) -> Html {
 }
 
 /// A change, and the button that makes it. `label` is the change in short form.
-pub fn offer(
+pub(crate) fn offer(
     (class, sign): (&'static str, &str),
     label: &str,
     words: &str,

@@ -11,7 +11,7 @@ use yew::prelude::*;
 const CELLS_MAX: usize = 30;
 
 #[derive(Properties, PartialEq)]
-pub struct ComparedProps {
+pub(crate) struct ComparedProps {
     /// Its name for tests.
     pub id: &'static str,
     /// Whether it belongs to the reader's script, and not to a simulation of their files.
@@ -21,7 +21,7 @@ pub struct ComparedProps {
 
 /// The run shown beside the earlier one, if there is one.
 #[component]
-pub fn Compared(props: &ComparedProps) -> Html {
+pub(crate) fn Compared(props: &ComparedProps) -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::BeforeAfter);
     let View::BeforeAfter(compared) = &*view else { return Html::default() };
@@ -46,7 +46,7 @@ pub fn Compared(props: &ComparedProps) -> Html {
 }
 
 /// A row for each measure. Colour is not the only sign of a change: its figure is bold too.
-pub fn table(compared: &BeforeAfter, id: &'static str, lang: Lang) -> Html {
+pub(crate) fn table(compared: &BeforeAfter, id: &'static str, lang: Lang) -> Html {
     if compared.results.is_empty() {
         return Html::default();
     }

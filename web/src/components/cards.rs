@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// Leader, ISR, ELR, epochs, `min.insync.replicas` of the partition shown.
 #[component]
-pub fn ControllerCard() -> Html {
+pub(crate) fn ControllerCard() -> Html {
     let (_, x) = use_ui();
     let view = use_view(Query::Controller);
     let View::Controller(card) = &*view else { return Html::default() };
@@ -34,7 +34,7 @@ fn row(row: &Row) -> Html {
 
 /// The controller and the sessions; nothing with KRaft.
 #[component]
-pub fn ZooKeeperCard() -> Html {
+pub(crate) fn ZooKeeperCard() -> Html {
     let (_, x) = use_ui();
     let view = use_view(Query::ZooKeeper);
     let View::ZooKeeper(card) = &*view else { return Html::default() };
@@ -65,7 +65,7 @@ fn session(session: &Session) -> Html {
 
 /// The counts of every producer and the positions of the partition's consumers.
 #[component]
-pub fn ClientsCard() -> Html {
+pub(crate) fn ClientsCard() -> Html {
     let (_, x) = use_ui();
     let view = use_view(Query::Clients);
     let View::Clients(card) = &*view else { return Html::default() };
@@ -104,7 +104,7 @@ pub fn ClientsCard() -> Html {
 
 /// Requests and responses on their way.
 #[component]
-pub fn NetworkCard() -> Html {
+pub(crate) fn NetworkCard() -> Html {
     let (_, x) = use_ui();
     let view = use_view(Query::Network);
     let View::Network(card) = &*view else { return Html::default() };

@@ -7,7 +7,7 @@ pub(super) mod size;
 mod table;
 mod values;
 
-pub use table::TablePanel;
+pub(crate) use table::TablePanel;
 
 use super::decided::DecidedRow;
 use super::faults::FaultTrack;
@@ -38,7 +38,7 @@ const COMPACT: u32 = 170;
 const CONTROLS: &str = "button, input, select, .fault, .note-mark, .popup";
 
 #[derive(Properties, PartialEq)]
-pub struct ChartsProps {
+pub(crate) struct ChartsProps {
     pub time: Time,
     /// The same by the wall clock.
     pub clock: Option<String>,
@@ -54,7 +54,7 @@ pub struct ChartsProps {
 
 /// The picture is drawn anew only when run, partition, window, size or language change.
 #[component]
-pub fn Charts(props: &ChartsProps) -> Html {
+pub(crate) fn Charts(props: &ChartsProps) -> Html {
     let (ui, x) = use_ui();
     let canvas = use_node_ref();
     let size = use_size(&canvas);
@@ -317,7 +317,7 @@ impl Field {
 
 /// The charts of a long run that is under way.
 #[component]
-pub fn ChartsSoFar() -> Html {
+pub(crate) fn ChartsSoFar() -> Html {
     let node = use_node_ref();
     let size = use_size(&node);
     let view = use_view(Query::ChartsSoFar(size));

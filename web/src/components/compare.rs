@@ -18,7 +18,7 @@ const DOCS: &str = concat!(env!("CARGO_PKG_REPOSITORY"), "/blob/main/docs/compar
 
 /// Nothing is run before the reader asks.
 #[component]
-pub fn ComparePanel() -> Html {
+pub(crate) fn ComparePanel() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Comparison);
     let View::Comparison(found) = &*view else { return Html::default() };

@@ -9,14 +9,14 @@ use highwater_protocol::Time;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct DecidedProps {
+pub(crate) struct DecidedProps {
     /// The time axis of the charts above, and their width.
     pub axis: Option<(TimeAxis, f64)>,
 }
 
 /// Nothing if the run did no harm. Closed at first: the rest of the run is repeated many times.
 #[component]
-pub fn DecidedRow(props: &DecidedProps) -> Html {
+pub(crate) fn DecidedRow(props: &DecidedProps) -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Decided);
     let View::Decided(decided) = &*view else { return Html::default() };

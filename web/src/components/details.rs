@@ -13,7 +13,7 @@ use highwater_protocol::order;
 use yew::prelude::*;
 
 #[component]
-pub fn Details() -> Html {
+pub(crate) fn Details() -> Html {
     let ((ui, x), view) = (use_ui(), use_view(Query::Verdict));
     let View::Verdict(verdict) = &*view else { return Html::default() };
     let (expected, of_expected) =

@@ -14,7 +14,7 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct DialogProps {
+pub(crate) struct DialogProps {
     pub class: &'static str,
     pub title: &'static str,
     /// Its name for tests.
@@ -26,7 +26,7 @@ pub struct DialogProps {
 /// A modal `<dialog>`: the browser keeps the focus in it and closes it on Escape. When it is gone,
 /// the focus is where it was before.
 #[component]
-pub fn Dialog(props: &DialogProps) -> Html {
+pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let (ui, x) = use_ui();
     let node = use_node_ref();
     let shown = node.clone();
@@ -56,14 +56,14 @@ pub fn Dialog(props: &DialogProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct DialogsProps {
+pub(crate) struct DialogsProps {
     pub overlay: Option<Overlay>,
     pub shortcuts: bool,
 }
 
 /// The dialog that is open, if any.
 #[component]
-pub fn Dialogs(props: &DialogsProps) -> Html {
+pub(crate) fn Dialogs(props: &DialogsProps) -> Html {
     let (ui, x) = use_ui();
     match &props.overlay {
         Some(Overlay::Help) => help(&ui, props.shortcuts, x),
@@ -166,7 +166,7 @@ fn picture_to_save(address: &str, x: &'static Texts) -> Html {
 }
 
 /// A short note; read out by screen readers when it comes.
-pub fn note_bar(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
+pub(crate) fn note_bar(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     let (undo, way_out) = (ui.say(Msg::Undo), ui.say(Msg::TakeWayOut));
     let next = ui.say(Msg::Learn(Learn::Next));
     let note = page.note.as_ref().map(|note| {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 const MORE: &str = "[data-testid=more]";
 
 #[derive(Properties, PartialEq)]
-pub struct PopupProps {
+pub(crate) struct PopupProps {
     /// Its name for tests.
     pub id: &'static str,
     pub title: &'static str,
@@ -21,7 +21,7 @@ pub struct PopupProps {
 }
 
 #[component]
-pub fn Popup(props: &PopupProps) -> Html {
+pub(crate) fn Popup(props: &PopupProps) -> Html {
     let (ui, x) = use_ui();
     let node = use_popup(MORE);
     let shown = node.clone();

@@ -9,7 +9,7 @@ use yew::prelude::*;
 const ITEMS: &str = "[role^=menuitem]";
 
 #[derive(Clone, PartialEq)]
-pub enum Row {
+pub(crate) enum Row {
     Heading(&'static str),
     /// What holds for the rows above.
     Remark(&'static str),
@@ -22,7 +22,7 @@ pub enum Row {
 }
 
 #[derive(Clone, PartialEq)]
-pub struct Item {
+pub(crate) struct Item {
     id: AttrValue,
     test_id: Option<AttrValue>,
     words: &'static str,
@@ -32,26 +32,30 @@ pub struct Item {
 }
 
 impl Item {
-    pub fn new(id: impl Into<AttrValue>, [words, hint]: [&'static str; 2], msg: Msg) -> Item {
+    pub(crate) fn new(
+        id: impl Into<AttrValue>,
+        [words, hint]: [&'static str; 2],
+        msg: Msg,
+    ) -> Item {
         Item { id: id.into(), test_id: None, words, hint, is_chosen: None, msg }
     }
 
     /// Gives it a `data-testid`, besides its id in `data-act`.
-    pub fn marked(self, test_id: impl Into<AttrValue>) -> Item {
+    pub(crate) fn marked(self, test_id: impl Into<AttrValue>) -> Item {
         Item { test_id: Some(test_id.into()), ..self }
     }
 
-    pub fn chosen(self, is_chosen: bool) -> Item {
+    pub(crate) fn chosen(self, is_chosen: bool) -> Item {
         Item { is_chosen: Some(is_chosen), ..self }
     }
 }
 
 /// A row with its id in both `data-act` and `data-testid`.
-pub fn command(id: &'static str, words: [&'static str; 2], msg: Msg) -> Row {
+pub(crate) fn command(id: &'static str, words: [&'static str; 2], msg: Msg) -> Row {
     Row::Item(Item::new(id, words, msg).marked(id))
 }
 
-pub struct Dropdown {
+pub(crate) struct Dropdown {
     pub id: &'static str,
     pub class: &'static str,
     pub label: &'static str,
@@ -62,12 +66,12 @@ pub struct Dropdown {
 }
 
 impl Dropdown {
-    pub fn draw(self, ui: &Ui) -> Html {
+    pub(crate) fn draw(self, ui: &Ui) -> Html {
         self.draw_with(ui, None)
     }
 
     /// The same with a panel that is open in place of the rows.
-    pub fn draw_with(self, ui: &Ui, panel: Option<Html>) -> Html {
+    pub(crate) fn draw_with(self, ui: &Ui, panel: Option<Html>) -> Html {
         let Dropdown { id, class, label, title, opens, rows } = self;
         let is_open = rows.is_some() || panel.is_some();
         let popup = if opens == Overlay::Share { "dialog" } else { "menu" };

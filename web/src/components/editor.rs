@@ -24,7 +24,7 @@ const PLAIN_FIELD_MAX: usize = 50_000;
 
 /// The page's way to the script in the editor: the full one, or the plain field.
 #[derive(Default)]
-pub struct Port {
+pub(crate) struct Port {
     editor: RefCell<Option<js::Editor>>,
     /// The script as it stands.
     text: RefCell<String>,
@@ -34,7 +34,7 @@ pub struct Port {
 }
 
 impl Port {
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         self.text.borrow().clone()
     }
 
@@ -54,7 +54,7 @@ impl Port {
     }
 
     /// Whether the engine has not read yet what the reader typed last.
-    pub fn is_ahead(&self, store: &Store) -> bool {
+    pub(crate) fn is_ahead(&self, store: &Store) -> bool {
         self.typed.get() > store.handled()
     }
 
@@ -75,13 +75,13 @@ impl Port {
     }
 
     /// Replaces everything, as one step.
-    pub fn set_text(&self, text: &str) {
+    pub(crate) fn set_text(&self, text: &str) {
         self.know(text);
         self.with(|editor| editor.set_text(text));
     }
 
     /// Replaces a stretch, as one step or as part of the last.
-    pub fn replace(&self, from: u32, to: u32, insert: &str, joins: bool, store: &Store) {
+    pub(crate) fn replace(&self, from: u32, to: u32, insert: &str, joins: bool, store: &Store) {
         if let Some(field) = plain_field() {
             let _ = field.set_range_text_with_start_and_end(insert, from, to);
             self.changed(&field.value(), store);
@@ -91,7 +91,7 @@ impl Port {
 
     /// Shows words that a control has written, without taking the focus: the control keeps it. The
     /// plain field selects the first of them.
-    pub fn point(&self, words: &[(u32, u32)]) {
+    pub(crate) fn point(&self, words: &[(u32, u32)]) {
         if self.editor.borrow().is_some() {
             let places: Vec<u32> = words.iter().flat_map(|(from, to)| [*from, *to]).collect();
             return self.with(|editor| editor.point(&places));
@@ -102,21 +102,21 @@ impl Port {
     }
 
     /// Has undo lead back through these texts only, the oldest first.
-    pub fn set_history(&self, earlier: &[String]) {
+    pub(crate) fn set_history(&self, earlier: &[String]) {
         self.with(|editor| editor.set_history(&strings(earlier)));
     }
 
     /// Takes back the last step.
-    pub fn undo(&self) {
+    pub(crate) fn undo(&self) {
         self.with(js::Editor::undo);
     }
 
-    pub fn redo(&self) {
+    pub(crate) fn redo(&self) {
         self.with(js::Editor::redo);
     }
 
     /// Marks problems.
-    pub fn mark(&self, problems: &[Problem]) {
+    pub(crate) fn mark(&self, problems: &[Problem]) {
         let list = js_sys::Array::new();
         for it in problems {
             let correct = it.has_repair.then(|| message(&Msg::Correct(it.from)));
@@ -144,12 +144,12 @@ impl Port {
     }
 
     /// Highlights a line as the present; 0 for none.
-    pub fn now(&self, line: u32) {
+    pub(crate) fn now(&self, line: u32) {
         self.with(|editor| editor.set_now(line));
     }
 
     /// Says beside each fault's line what part it plays.
-    pub fn roles(&self, roles: Option<&[LineRole]>) {
+    pub(crate) fn roles(&self, roles: Option<&[LineRole]>) {
         let entry = |role: &LineRole| {
             js_sys::Array::of3(&role.line.into(), &(&role.name).into(), &(&role.label).into())
         };
@@ -158,7 +158,7 @@ impl Port {
     }
 
     /// Selects a stretch and takes the focus; in the plain field if that is all there is.
-    pub fn select(&self, from: u32, to: u32) {
+    pub(crate) fn select(&self, from: u32, to: u32) {
         if self.editor.borrow().is_some() {
             return self.with(|editor| editor.jump(from, to));
         }
@@ -175,14 +175,14 @@ fn plain_field() -> Option<HtmlTextAreaElement> {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct EditorProps {
+pub(crate) struct EditorProps {
     pub port: Shared<Port>,
     /// Whether the settings are open.
     pub settings: bool,
 }
 
 #[component]
-pub fn Editor(props: &EditorProps) -> Html {
+pub(crate) fn Editor(props: &EditorProps) -> Html {
     let (ui, x) = use_ui();
     let (host, field, store) = (use_node_ref(), use_node_ref(), use_store());
     let typed = {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 /// Examples to pick, and lines to start from.
 #[component]
-pub fn Empty() -> Html {
+pub(crate) fn Empty() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Start);
     let View::Start(Start { first: (first, text), others }) = &*view else {

@@ -11,14 +11,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct EventsProps {
+pub(crate) struct EventsProps {
     pub filter: Filter,
     pub search: AttrValue,
 }
 
 /// Tools, and the rows around the instant shown.
 #[component]
-pub fn Events(props: &EventsProps) -> Html {
+pub(crate) fn Events(props: &EventsProps) -> Html {
     let (ui, x) = use_ui();
     let (view, present) = (use_view(Query::Events), use_view(Query::Present));
     let list = use_node_ref();

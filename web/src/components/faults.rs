@@ -4,5 +4,5 @@ mod add;
 mod handles;
 mod track;
 
-pub use add::AddMenu;
-pub use track::FaultTrack;
+pub(crate) use add::AddMenu;
+pub(crate) use track::FaultTrack;

@@ -4,7 +4,7 @@
 mod caption;
 mod nodes;
 
-pub use caption::Caption;
+pub(crate) use caption::Caption;
 
 use super::charts::size::use_size;
 use crate::browser::dom;
@@ -18,7 +18,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct FlowProps {
+pub(crate) struct FlowProps {
     /// The node whose menu is open.
     pub open: Option<Node>,
     /// Whether the reader may change the script.
@@ -26,7 +26,7 @@ pub struct FlowProps {
 }
 
 #[component]
-pub fn Flow(props: &FlowProps) -> Html {
+pub(crate) fn Flow(props: &FlowProps) -> Html {
     let (ui, x) = use_ui();
     let canvas = use_node_ref();
     let (width, height) = use_size(&canvas);

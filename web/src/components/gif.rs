@@ -10,13 +10,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct GifProps {
+pub(crate) struct GifProps {
     /// Of the file.
     pub name: String,
 }
 
 #[component]
-pub fn GifDialog(props: &GifProps) -> Html {
+pub(crate) fn GifDialog(props: &GifProps) -> Html {
     let ((ui, x), store) = (use_ui(), use_store());
     let percent = use_state_eq(|| None::<u32>);
     let (show, on, name) = (percent.setter(), ui.on.clone(), props.name.clone());

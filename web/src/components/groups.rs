@@ -5,7 +5,7 @@ use crate::view::{GroupRow, Query, View};
 use yew::prelude::*;
 
 #[component]
-pub fn GroupTable() -> Html {
+pub(crate) fn GroupTable() -> Html {
     let (_, x) = use_ui();
     let view = use_view(Query::Groups);
     let rows = match &*view {

@@ -12,14 +12,15 @@ use crate::store::Ui;
 use crate::view::{Icon, Page};
 use yew::prelude::*;
 
-pub const DOCS: &str = concat!(env!("CARGO_PKG_REPOSITORY"), "/blob/main/docs/README.md");
+pub(crate) const DOCS: &str = concat!(env!("CARGO_PKG_REPOSITORY"), "/blob/main/docs/README.md");
 
-pub const FIDELITY: &str = concat!(env!("CARGO_PKG_REPOSITORY"), "/blob/main/docs/fidelity.md");
+pub(crate) const FIDELITY: &str =
+    concat!(env!("CARGO_PKG_REPOSITORY"), "/blob/main/docs/fidelity.md");
 
 /// Where the style sheet leaves only the examples, the language and More in the header.
 const NARROW: &str = "(max-width: 959px)";
 
-pub fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
+pub(crate) fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     let (open, is_brought) = (page.overlay.as_ref(), page.desk == Desk::Brought);
     let is_narrow = open.is_some() && dom::matches_media(NARROW);
     let mut forms = (open == Some(&Overlay::Formats)).then(|| other_formats(x));
@@ -86,7 +87,7 @@ fn language(ui: &Ui, x: &'static Texts) -> Html {
 }
 
 /// In a frame of another page: the way to the full page, and the language.
-pub fn frame_header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
+pub(crate) fn frame_header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     html! {
         <header class="bar">
             <h1 class="visually-hidden">{ &page.name }</h1>

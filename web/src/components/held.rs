@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 /// The value, or else the last one with the class that soon hides it.
 #[hook]
-pub fn use_held<T>(value: Option<T>) -> (Option<T>, Option<&'static str>)
+pub(crate) fn use_held<T>(value: Option<T>) -> (Option<T>, Option<&'static str>)
 where
     T: Clone + 'static,
 {

@@ -22,7 +22,7 @@ fn path(icon: Icon) -> (&'static str, bool) {
 }
 
 /// Draws an icon; screen readers pass it by.
-pub fn icon(icon: Icon) -> Html {
+pub(crate) fn icon(icon: Icon) -> Html {
     let (path, filled) = path(icon);
     let (fill, stroke) = if filled { ("currentColor", "none") } else { ("none", "currentColor") };
     html! {

@@ -8,7 +8,7 @@ use crate::view::{LEGEND, Legend, Query, Sample, View};
 use yew::prelude::*;
 
 #[component]
-pub fn LegendDialog() -> Html {
+pub(crate) fn LegendDialog() -> Html {
     let (_, x) = use_ui();
     let view = use_view(Query::Legend);
     let View::Legend(legend) = &*view else { return Html::default() };

@@ -16,7 +16,7 @@ const LESSONS: &str = concat!(env!("CARGO_PKG_REPOSITORY"), "/blob/main/docs/les
 
 /// The lesson that the reader is in; nothing otherwise.
 #[component]
-pub fn LessonPanel() -> Html {
+pub(crate) fn LessonPanel() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Lesson);
     let panel = use_node_ref();

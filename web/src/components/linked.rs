@@ -8,7 +8,7 @@ use std::ops::Range;
 use yew::prelude::*;
 
 /// Links the texts of one panel. Each term is explained where it first stands.
-pub struct Linker<'a> {
+pub(crate) struct Linker<'a> {
     ui: &'a Ui,
     /// Tells this panel's buttons from those of others.
     id: &'static str,
@@ -24,12 +24,12 @@ enum Link<'a> {
 }
 
 impl<'a> Linker<'a> {
-    pub fn new(ui: &'a Ui, id: &'static str, settings: &'a [String]) -> Linker<'a> {
+    pub(crate) fn new(ui: &'a Ui, id: &'static str, settings: &'a [String]) -> Linker<'a> {
         Linker { ui, id, settings, terms: Term::ALL.into(), buttons: 0 }
     }
 
     /// Code stands between backticks, as in [`super::prose`].
-    pub fn prose(&mut self, text: &str) -> Html {
+    pub(crate) fn prose(&mut self, text: &str) -> Html {
         let mut parts = Vec::new();
         for (place, mut rest) in text.split('`').enumerate() {
             if place % 2 == 1 {

@@ -37,13 +37,13 @@ const RESULT: &str = "losses-result";
 const AFTERWARDS: &str = "#cluster";
 
 #[derive(Properties, PartialEq)]
-pub struct LossesProps {
+pub(crate) struct LossesProps {
     pub open: bool,
 }
 
 /// The question under the verdict.
 #[component]
-pub fn LossesPanel(props: &LossesProps) -> Html {
+pub(crate) fn LossesPanel(props: &LossesProps) -> Html {
     // Kept while the list is closed.
     let budget = use_state(|| USUAL);
     let (alone, switch) = use_switch();

@@ -14,7 +14,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 #[component]
-pub fn MessagesPanel() -> Html {
+pub(crate) fn MessagesPanel() -> Html {
     let (_, x) = use_ui();
     html! {
         <section class="panel messages" aria-label={x.messages} data-testid="messages">

@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// Closed at first; what is closed costs nothing.
 #[component]
-pub fn MetricsPanel() -> Html {
+pub(crate) fn MetricsPanel() -> Html {
     let (ui, x) = use_ui();
     let (open, switch) = use_switch();
     let stale = (open && ui.stale).then_some("stale");

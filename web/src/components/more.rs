@@ -16,7 +16,7 @@ fn open(overlay: Overlay) -> Msg {
 }
 
 /// On a narrow screen it also has what doesn't fit into the header.
-pub fn rows(page: &Page, is_narrow: bool) -> Vec<Row> {
+pub(crate) fn rows(page: &Page, is_narrow: bool) -> Vec<Row> {
     let (x, has_script) = (i18n::texts(page.appearance.lang), page.desk != Desk::Brought);
     let mut rows = Vec::new();
     if is_narrow {
@@ -79,7 +79,7 @@ fn themes(now: Option<Theme>, x: &'static Texts) -> Row {
 }
 
 /// The experiment that is open. It lies over the picture.
-pub fn experiment(open: Option<&Overlay>) -> Html {
+pub(crate) fn experiment(open: Option<&Overlay>) -> Html {
     html! {
         <div class="drop">
             if open == Some(&Overlay::Advice) { <AdviceList /> }

@@ -5,7 +5,7 @@ use crate::i18n::Texts;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub struct Number<'a> {
+pub(crate) struct Number<'a> {
     /// The field's id, and its name for tests.
     pub id: &'a str,
     pub label: &'a str,
@@ -15,7 +15,7 @@ pub struct Number<'a> {
 }
 
 impl Number<'_> {
-    pub fn draw(&self, set: &Callback<String>, x: &'static Texts) -> Html {
+    pub(crate) fn draw(&self, set: &Callback<String>, x: &'static Texts) -> Html {
         let Number { id, label, value, range: (min, max), disabled } = *self;
         let field = NodeRef::default();
         let button = |sign: i64, help: String, words: &'static str| {
@@ -45,7 +45,7 @@ impl Number<'_> {
 }
 
 /// Arrow keys write at once; browsers differ in when they report such a change.
-pub fn stepped_by_key(set: &Callback<String>) -> Callback<KeyboardEvent> {
+pub(crate) fn stepped_by_key(set: &Callback<String>) -> Callback<KeyboardEvent> {
     let set = set.clone();
     Callback::from(move |event: KeyboardEvent| {
         let by = match event.key().as_str() {

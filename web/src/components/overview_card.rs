@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// One row per partition, one column per broker; a click shows the partition. If there are many,
 /// the card lists those around the one shown, or those that the reader searches for.
 #[component]
-pub fn OverviewCard() -> Html {
+pub(crate) fn OverviewCard() -> Html {
     let (ui, x) = use_ui();
     let words = use_state(String::new);
     // The page of rows that the reader has chosen. It is forgotten when another partition is shown.

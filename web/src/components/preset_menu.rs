@@ -16,14 +16,14 @@ use yew::prelude::*;
 const ITEMS: &str = "input[type=search], [data-item]";
 
 #[derive(Properties, PartialEq)]
-pub struct PresetMenuProps {
+pub(crate) struct PresetMenuProps {
     pub name: AttrValue,
     pub open: bool,
 }
 
 /// A button that names the script shown and opens the list of all.
 #[component]
-pub fn PresetMenu(props: &PresetMenuProps) -> Html {
+pub(crate) fn PresetMenu(props: &PresetMenuProps) -> Html {
     let (ui, x) = use_ui();
     let other = (!props.open).then_some(Overlay::Presets);
     // A name that is too long loses its end, but not this mark.

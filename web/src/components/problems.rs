@@ -8,7 +8,7 @@ use crate::view::{Problem, Query, View};
 use yew::prelude::*;
 
 /// A problem with a link to its place in the editor, and a button that corrects it.
-pub fn problem(ui: &Ui, problem: &Problem, x: &'static Texts) -> Html {
+pub(crate) fn problem(ui: &Ui, problem: &Problem, x: &'static Texts) -> Html {
     let jump = ui.say(Msg::Jump(problem.line, problem.column));
     let place = x.problem_at(&problem.line.to_string(), &problem.column.to_string());
     let correct = ui.say(Msg::Correct(problem.from));
@@ -26,7 +26,7 @@ pub fn problem(ui: &Ui, problem: &Problem, x: &'static Texts) -> Html {
 
 /// What stands in the place of a run if the script cannot run: why, and where to correct it.
 #[component]
-pub fn NoRun() -> Html {
+pub(crate) fn NoRun() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Problems);
     let View::Problems(found) = &*view else { return Html::default() };

@@ -12,12 +12,12 @@ use service::{availability, latencies};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq, Clone)]
-pub struct RecordsProps {
+pub(crate) struct RecordsProps {
     pub fate: Fate,
 }
 
 #[component]
-pub fn RecordsPanel(props: &RecordsProps) -> Html {
+pub(crate) fn RecordsPanel(props: &RecordsProps) -> Html {
     let (ui, x) = use_ui();
     let stale = ui.stale.then_some("stale");
     html! {

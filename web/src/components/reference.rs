@@ -10,13 +10,13 @@ use crate::view::{Icon, Query, Section, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct ReferenceProps {
+pub(crate) struct ReferenceProps {
     /// What to search for at first.
     pub word: AttrValue,
 }
 
 #[component]
-pub fn Reference(props: &ReferenceProps) -> Html {
+pub(crate) fn Reference(props: &ReferenceProps) -> Html {
     let (ui, x) = use_ui();
     let words = use_state_eq(String::new);
     let view = use_view(Query::Reference((*words).clone()));

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// The control; nothing in a frame whose script is for one release.
 #[component]
-pub fn Release() -> Html {
+pub(crate) fn Release() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Release);
     let View::Release(release) = &*view else { return Html::default() };

@@ -11,7 +11,7 @@ use highwater_protocol::Time;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct ScrubProps {
+pub(crate) struct ScrubProps {
     pub time: Time,
     /// The instants at its ends.
     pub from: Time,
@@ -21,7 +21,7 @@ pub struct ScrubProps {
 /// The slider; its value is in milliseconds. Its marks are no stops for the keyboard: page up and
 /// page down go from one to the next.
 #[component]
-pub fn Scrub(props: &ScrubProps) -> Html {
+pub(crate) fn Scrub(props: &ScrubProps) -> Html {
     let (ui, x) = use_ui();
     let (from, to) = (props.from, props.to);
     let field = use_node_ref();

@@ -13,7 +13,7 @@ use row::Row;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct SettingsProps {
+pub(crate) struct SettingsProps {
     /// Whether the script has errors, apart from a word that is being typed.
     pub errors: bool,
     /// Why the last choice changed nothing.
@@ -21,7 +21,7 @@ pub struct SettingsProps {
 }
 
 #[component]
-pub fn Settings(props: &SettingsProps) -> Html {
+pub(crate) fn Settings(props: &SettingsProps) -> Html {
     let (ui, x) = use_ui();
     let (words, typed) = (use_state_eq(String::new), use_state_eq(String::new));
     let view = use_view(Query::Settings((*words).clone()));

@@ -10,7 +10,7 @@ use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The rarer forms.
-pub fn other_formats(x: &'static Texts) -> Vec<Row> {
+pub(crate) fn other_formats(x: &'static Texts) -> Vec<Row> {
     let form = |id: &'static str, words, form| Row::Item(Item::new(id, words, Msg::Share(form)));
     vec![
         form("png", [x.save_png, ""], Share::Png),
@@ -27,13 +27,13 @@ pub fn other_formats(x: &'static Texts) -> Vec<Row> {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct SharePanelProps {
+pub(crate) struct SharePanelProps {
     /// The `data-testid` of the button that has opened it.
     pub opener: &'static str,
 }
 
 #[component]
-pub fn SharePanel(props: &SharePanelProps) -> Html {
+pub(crate) fn SharePanel(props: &SharePanelProps) -> Html {
     let ((ui, x), view, title) = (use_ui(), use_view(Query::Sharing), use_view(Query::Title));
     let caveats = use_view(Query::SharingCaveats);
     let opener = format!("#app [data-testid={}]", props.opener);

@@ -9,7 +9,7 @@ const STEP: i32 = 24;
 
 /// The pane before the edge.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Pane {
+pub(crate) enum Pane {
     Script,
     Cluster,
 }
@@ -62,13 +62,13 @@ fn maybe<E: 'static>(
 }
 
 #[derive(Properties, PartialEq)]
-pub struct SplitterProps {
+pub(crate) struct SplitterProps {
     pub pane: Pane,
     pub label: &'static str,
 }
 
 #[component]
-pub fn Splitter(props: &SplitterProps) -> Html {
+pub(crate) fn Splitter(props: &SplitterProps) -> Html {
     let (pane, length) = (props.pane, use_state_eq(|| 0));
     let (known, resized) = (length.setter(), length.setter());
     let resize = Callback::from(move |length| resized.set(pane.resize(length)));

@@ -15,7 +15,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[component]
-pub fn Stage() -> Html {
+pub(crate) fn Stage() -> Html {
     let (ui, x) = use_ui();
     let node = use_node_ref();
     let (width, _) = use_size(&node);
@@ -115,7 +115,7 @@ fn zoom(ui: &Ui, now: Zoom, x: &'static Texts) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct PickerProps {
+pub(crate) struct PickerProps {
     /// The partition to compare, if the reader chooses that one instead of the one shown.
     #[prop_or_default]
     pub compared: Option<String>,
@@ -123,7 +123,7 @@ pub struct PickerProps {
 
 /// A list of all partitions, or a field to type a name. Nothing if there is only one.
 #[component]
-pub fn PartitionPicker(props: &PickerProps) -> Html {
+pub(crate) fn PartitionPicker(props: &PickerProps) -> Html {
     let (ui, x) = use_ui();
     let typed = use_state(|| None::<String>);
     let view = use_view(Query::Partitions((*typed).clone().unwrap_or_default()));

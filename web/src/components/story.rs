@@ -15,7 +15,7 @@ use crate::store::{Ui, use_ui, use_view};
 use crate::view::{Entry, Narration, Query, Steps, StoryStep, View};
 
 #[component]
-pub fn Story() -> Html {
+pub(crate) fn Story() -> Html {
     let (ui, _) = use_ui();
     let (view, verdict, panel) = (use_view(Query::Story), use_view(Query::Verdict), use_node_ref());
     use_effect_with((view.clone(), panel.clone()), |(_, panel)| {
@@ -70,7 +70,7 @@ fn reveal_current(panel: &NodeRef) -> Option<()> {
     Some(())
 }
 
-pub fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
+pub(crate) fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
     let mut linker = Linker::new(ui, id, &story.settings);
     let number = |number: &usize| html! { <><b class="phase">{ number }</b>{ " " }</> };
     // A click anywhere in a step goes to its time. The button is for the keyboard.

@@ -15,7 +15,7 @@ use yew::prelude::*;
 type Asked = [(String, String); 2];
 
 #[component]
-pub fn SweepPanel() -> Html {
+pub(crate) fn SweepPanel() -> Html {
     let view = use_view(Query::Sweep);
     html! { if matches!(*view, View::Sweep(_)) { <Form {view} /> } }
 }

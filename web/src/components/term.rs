@@ -9,7 +9,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct ExplainedProps {
+pub(crate) struct ExplainedProps {
     pub term: Term,
     /// The word in a text.
     #[prop_or_default]
@@ -20,7 +20,7 @@ pub struct ExplainedProps {
 }
 
 #[component]
-pub fn Explained(props: &ExplainedProps) -> Html {
+pub(crate) fn Explained(props: &ExplainedProps) -> Html {
     static COUNT: AtomicU32 = AtomicU32::new(0);
     let (ui, x) = use_ui();
     let id = *use_state(|| COUNT.fetch_add(1, Ordering::Relaxed));
@@ -87,6 +87,6 @@ pub fn Explained(props: &ExplainedProps) -> Html {
 }
 
 /// The terms of a picture.
-pub fn over(terms: &[(Term, Bounds)]) -> Html {
+pub(crate) fn over(terms: &[(Term, Bounds)]) -> Html {
     terms.iter().map(|(term, place)| html! { <Explained term={*term} place={*place} /> }).collect()
 }

@@ -10,20 +10,20 @@ use highwater_protocol::Time;
 use yew::prelude::*;
 
 #[component]
-pub fn Title() -> Html {
+pub(crate) fn Title() -> Html {
     let view = use_view(Query::Title);
     let View::Title(title) = &*view else { return Html::default() };
     html! { <h2 class="told-title" dir="auto" data-testid="told-title">{ title }</h2> }
 }
 
 #[derive(Properties, PartialEq)]
-pub struct TourProps {
+pub(crate) struct TourProps {
     /// Whether the page is the receiver's screen.
     pub is_receiving: bool,
 }
 
 #[component]
-pub fn TourPanel(props: &TourProps) -> Html {
+pub(crate) fn TourPanel(props: &TourProps) -> Html {
     let ((ui, x), view) = (use_ui(), use_view(Query::Tour));
     let View::Tour(tour) = &*view else { return Html::default() };
     // All stops lie in one place, so that the longest decides its height and nothing moves.
@@ -73,14 +73,14 @@ pub fn TourPanel(props: &TourProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct NoteMarksProps {
+pub(crate) struct NoteMarksProps {
     /// The instants at the ends of the time axis.
     pub window: (Time, Time),
 }
 
 /// A pointer's way to each note. The keyboard has the buttons of [`TourPanel`].
 #[component]
-pub fn NoteMarks(props: &NoteMarksProps) -> Html {
+pub(crate) fn NoteMarks(props: &NoteMarksProps) -> Html {
     let ((ui, x), view) = (use_ui(), use_view(Query::Tour));
     let (from, to) = props.window;
     let notes = match &*view {

@@ -16,7 +16,7 @@ use crate::view::{Icon, Query, ShownRun, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct TransportProps {
+pub(crate) struct TransportProps {
     pub run: ShownRun,
     pub tab: Tab,
     /// What lies over the page: a fault may be about to be added or changed.
@@ -31,7 +31,7 @@ pub struct TransportProps {
 }
 
 #[component]
-pub fn Transport(props: &TransportProps) -> Html {
+pub(crate) fn Transport(props: &TransportProps) -> Html {
     let (ui, x) = use_ui();
     let run = &props.run;
     let (picture, words) = match run.playing {
@@ -163,13 +163,13 @@ fn speed_rows(ui: &Ui, props: &TransportProps, x: &'static Texts) -> Vec<Row> {
 const REST_MS: i32 = 500;
 
 #[derive(Properties, PartialEq)]
-pub struct AnnouncerProps {
+pub(crate) struct AnnouncerProps {
     pub playing: bool,
 }
 
 /// Silent when the page opens, and while it plays.
 #[component]
-pub fn Announcer(props: &AnnouncerProps) -> Html {
+pub(crate) fn Announcer(props: &AnnouncerProps) -> Html {
     let said = use_state_eq(String::new);
     let opened = use_mut_ref(|| true);
     let view = use_view(if props.playing { Query::Nothing } else { Query::State });

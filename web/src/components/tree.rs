@@ -16,7 +16,7 @@ const STOPS: &str = "[data-act]:enabled, .back, .segments > button, select";
 const SEGMENTS_MAX: usize = 24;
 
 #[derive(Properties, PartialEq)]
-pub struct TreeMenuProps {
+pub(crate) struct TreeMenuProps {
     pub of: MenuOf,
     /// Selects the button that opened it.
     pub opener: AttrValue,
@@ -34,7 +34,7 @@ struct Tree {
 }
 
 #[component]
-pub fn TreeMenu(props: &TreeMenuProps) -> Html {
+pub(crate) fn TreeMenu(props: &TreeMenuProps) -> Html {
     let (mut ui, x) = use_ui();
     if let Some(choose) = &props.choose {
         ui.on = choose.clone();

@@ -17,7 +17,7 @@ const SHORT_MAX: usize = 34;
 const BUTTON: usize = 18;
 
 #[component]
-pub fn VerdictPanel() -> Html {
+pub(crate) fn VerdictPanel() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Verdict);
     let verdict = if let View::Verdict(verdict) = &*view { Some(verdict) } else { None };
@@ -77,7 +77,7 @@ pub(super) fn sign(tone: &str) -> &'static str {
     }
 }
 
-pub fn remarks(ui: &Ui, verdict: &VerdictView) -> Html {
+pub(crate) fn remarks(ui: &Ui, verdict: &VerdictView) -> Html {
     html! {
         if !verdict.remarks.is_empty() {
             <p class="remarks" data-testid="remarks">
@@ -104,13 +104,18 @@ fn failures(ui: &Ui, verdict: &VerdictView, x: &'static Texts) -> Html {
     button("link fails", "failures", &words, ui.say(Msg::GoToTab(Tab::Details)))
 }
 
-pub fn button(class: &'static str, id: &str, words: &str, onclick: Callback<MouseEvent>) -> Html {
+pub(crate) fn button(
+    class: &'static str,
+    id: &str,
+    words: &str,
+    onclick: Callback<MouseEvent>,
+) -> Html {
     html! { <button {class} {onclick} data-testid={id.to_owned()}>{ words }</button> }
 }
 
 /// For a button that gives way to another one: the focus stays near, and the second half of a
 /// double click doesn't count.
-pub fn once(ui: &Ui, msg: Msg) -> Callback<MouseEvent> {
+pub(crate) fn once(ui: &Ui, msg: Msg) -> Callback<MouseEvent> {
     once_with_focus(ui, msg, "#cluster")
 }
 

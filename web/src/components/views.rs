@@ -8,7 +8,7 @@ use crate::view::Page;
 use yew::prelude::*;
 
 /// A view's name, and what it has.
-pub fn words(tab: Tab, x: &'static Texts) -> [&'static str; 2] {
+pub(crate) fn words(tab: Tab, x: &'static Texts) -> [&'static str; 2] {
     match tab {
         Tab::Charts => [x.tab_charts, ""],
         Tab::Flow => [x.tab_flow, ""],
@@ -24,7 +24,7 @@ pub fn words(tab: Tab, x: &'static Texts) -> [&'static str; 2] {
 }
 
 /// The views that a menu offers now.
-pub fn offered(page: &Page) -> Vec<Tab> {
+pub(crate) fn offered(page: &Page) -> Vec<Tab> {
     let Some(run) = page.run.as_ref().filter(|_| !page.guessing) else { return Vec::new() };
     let is_offered = |tab: &Tab| match tab {
         Tab::Why => run.has_reasons,
@@ -36,14 +36,14 @@ pub fn offered(page: &Page) -> Vec<Tab> {
     Tab::ALL.iter().map(|it| it.0).filter(is_offered).collect()
 }
 
-pub fn row(tab: Tab, shown: Tab, x: &'static Texts) -> Row {
+pub(crate) fn row(tab: Tab, shown: Tab, x: &'static Texts) -> Row {
     let id = format!("tab-{}", tab.word());
     let item = Item::new(id.clone(), words(tab, x), Msg::GoToTab(tab));
     Row::Item(item.marked(id).chosen(tab == shown))
 }
 
 /// Above a view: the way back to the picture, and to the other views.
-pub fn head(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
+pub(crate) fn head(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     let rows = || offered(page).into_iter().map(|tab| row(tab, page.tab, x)).collect();
     let others = Dropdown {
         id: "tab-more",
@@ -69,7 +69,12 @@ pub fn head(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
 }
 
 /// The bar at the bottom of a narrow screen. `reading` tells whether the story is shown.
-pub fn pages(ui: &Ui, page: &Page, reading: &UseStateHandle<bool>, x: &'static Texts) -> Html {
+pub(crate) fn pages(
+    ui: &Ui,
+    page: &Page,
+    reading: &UseStateHandle<bool>,
+    x: &'static Texts,
+) -> Html {
     const STORY: usize = 1;
     let now = if **reading { STORY } else { 2 * usize::from(page.editing) };
     let all = [

@@ -10,13 +10,13 @@ use crate::view::{Icon, Query, View, WhyTarget};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct WhyProps {
+pub(crate) struct WhyProps {
     /// Whether the story is open.
     pub story: bool,
 }
 
 #[component]
-pub fn WhyCard(props: &WhyProps) -> Html {
+pub(crate) fn WhyCard(props: &WhyProps) -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Why);
     let story = props.story;

@@ -44,7 +44,7 @@ fn changing<E>(change: impl Fn(&mut Workspace) + 'static) -> Callback<E> {
 }
 
 #[component]
-pub fn WorkspacePanel() -> Html {
+pub(crate) fn WorkspacePanel() -> Html {
     let (ui, _) = use_ui();
     let redraw = use_force_update();
     use_effect_with((), move |()| {

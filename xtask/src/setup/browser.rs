@@ -35,7 +35,7 @@ struct Browser {
 }
 
 /// Finds or installs both, and tells the tests' runners where they are.
-pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+pub(crate) fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     let fetched = context.cache.join(FETCHED);
     let (browser, there) = match find(&fetched) {
         Ok(browser) => (browser, true),
@@ -58,7 +58,7 @@ pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
 }
 
 /// Finds a browser, with or without its driver. A build installs none.
-pub fn find_alone(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+pub(crate) fn find_alone(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     workshop.set("CHROMIUM", find_chromium(&context.cache.join(FETCHED))?);
     Ok(true)
 }

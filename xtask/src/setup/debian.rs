@@ -22,13 +22,13 @@ const PACKAGES: [&str; 5] =
 const STAMP: &str = ".built-by";
 
 /// Whether the machine is Debian itself (its derivatives lack these packages).
-pub fn is_here() -> bool {
+pub(crate) fn is_here() -> bool {
     let release = fs::read_to_string("/etc/os-release").unwrap_or_default();
     release.lines().any(|line| line == "ID=debian") && Path::new("/usr/bin/apt-get").exists()
 }
 
 /// Whether the library for wasm was built by the rustc that is installed.
-pub fn is_current() -> bool {
+pub(crate) fn is_current() -> bool {
     let stamp = || -> Result<bool> {
         let stamp = fs::read_to_string(library()?.join(STAMP))?;
         Ok(stamp.trim() == rustc(&["-vV"])?)
@@ -37,7 +37,7 @@ pub fn is_current() -> bool {
 }
 
 /// Where Debian's toolchain stands.
-pub fn sysroot() -> Result<PathBuf> {
+pub(crate) fn sysroot() -> Result<PathBuf> {
     Ok(PathBuf::from(rustc(&["--print", "sysroot"])?))
 }
 
@@ -45,7 +45,7 @@ pub fn sysroot() -> Result<PathBuf> {
 ///
 /// # Errors
 /// If this is not Debian or may not be changed, a package is not to be had, or the build fails.
-pub fn build(context: &Context) -> Result<()> {
+pub(crate) fn build(context: &Context) -> Result<()> {
     ensure!(
         context.system,
         "with `--system`, Debian's rustc would be installed and take its place"
@@ -124,7 +124,7 @@ codegen-units = 1
 ///
 /// # Errors
 /// If apt may not or cannot, for want of the packages or of rights.
-pub fn install(context: &Context, packages: &[&str]) -> Result<()> {
+pub(crate) fn install(context: &Context, packages: &[&str]) -> Result<()> {
     ensure!(is_here(), "this machine has no Debian packages to fall back on");
     let missing: Vec<&str> = packages.iter().copied().filter(|name| !is_installed(name)).collect();
     if missing.is_empty() {

@@ -16,7 +16,7 @@ const CONFIGURATION: &str = r#"<fontconfig>
 "#;
 
 /// Unpacks Liberation into the cache, and tells browsers where it is.
-pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+pub(crate) fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     let folder = context.cache.join("fonts");
     let configuration = folder.join("fonts.conf");
     let there = configuration.is_file();

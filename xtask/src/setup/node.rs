@@ -13,7 +13,7 @@ use std::process::Command;
 const OLDEST: u32 = 20;
 
 /// Installs the packages if the lock file has changed, and writes the bundles anew.
-pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+pub(crate) fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     check_node()?;
     let modules = context.root.join("node_modules");
     let installed = modules.join(".highwater-lock.json");

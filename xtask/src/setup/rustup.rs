@@ -17,7 +17,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 ///
 /// # Errors
 /// If rustup is missing, fails, stands still, or did so within the last hour.
-pub fn add_target(context: &Context) -> Result<()> {
+pub(crate) fn add_target(context: &Context) -> Result<()> {
     unless_failed_lately(context, "rustup-target", || {
         say(&format!("rustup target add {TARGET}"));
         let mut rustup = Command::new("rustup");

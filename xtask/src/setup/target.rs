@@ -9,10 +9,10 @@ use std::fs;
 use std::process::Command;
 
 /// Name of the toolchain that the fallback links into rustup. Only wasm commands use it.
-pub const LINKED: &str = "highwater-wasm";
+const LINKED: &str = "highwater-wasm";
 
 /// Finds or fetches it. The pinned toolchain comes first, then the linked one.
-pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+pub(crate) fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     if has_target(context, None) {
         return Ok(true);
     }

@@ -14,14 +14,14 @@ const RUNNER: &str = "wasm-bindgen-test-runner";
 
 /// Has the page's build use a ready `wasm-bindgen`, if there is one. Without it, the build compiles
 /// `xtask/bindgen` beside the page.
-pub fn offer_bindgen(context: &Context, workshop: &mut Workshop) {
+pub(crate) fn offer_bindgen(context: &Context, workshop: &mut Workshop) {
     if find(context, workshop, BINDGEN) || (download(context) && find(context, workshop, BINDGEN)) {
         workshop.set("WASM_BINDGEN", BINDGEN);
     }
 }
 
 /// Finds or installs the test runner, and has cargo use it.
-pub fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
+pub(crate) fn set_up(context: &Context, workshop: &mut Workshop) -> Result<bool> {
     workshop.set("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", RUNNER);
     if find(context, workshop, RUNNER) {
         return Ok(true);

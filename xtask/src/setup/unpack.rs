@@ -9,7 +9,7 @@ use std::process::Command;
 
 /// Unpacks the browser, its driver and the libraries that the system lacks into `folder`. Returns
 /// the scripts that start the browser and the driver.
-pub fn chromium(folder: &Path) -> Result<[PathBuf; 2]> {
+pub(crate) fn chromium(folder: &Path) -> Result<[PathBuf; 2]> {
     packages(folder, &["chromium", "chromium-common", "chromium-driver"])?;
     fs::write(folder.join("fonts.conf"), FONTS)?;
     let starters = ["chromium", "chromedriver"].map(|name| folder.join(name));
@@ -21,7 +21,7 @@ pub fn chromium(folder: &Path) -> Result<[PathBuf; 2]> {
 }
 
 /// Replaces `folder` by these packages and their missing dependencies.
-pub fn packages(folder: &Path, names: &[&str]) -> Result<()> {
+pub(crate) fn packages(folder: &Path, names: &[&str]) -> Result<()> {
     ensure!(debian::is_here(), "this machine has no Debian packages to fall back on");
     say(&format!("unpacking Debian's {} into {}", names.join(", "), folder.display()));
     if folder.exists() {

@@ -9,7 +9,7 @@ use anyhow::{Context as _, Result};
 use std::process::Command;
 
 /// Builds the page for release, and tries it in Firefox or WebKit.
-pub fn other_browser(context: &Context, part: Part) -> Result<bool> {
+pub(crate) fn other_browser(context: &Context, part: Part) -> Result<bool> {
     let workshop = setup::run(context, &[Need::Wasm, Need::Release])?;
     let (name, program) = if part == Part::Firefox {
         ("firefox", setup::program(context, &["firefox-esr", "firefox"], &["firefox-esr"])?)
@@ -27,7 +27,7 @@ pub fn other_browser(context: &Context, part: Part) -> Result<bool> {
 }
 
 /// Builds the page with Trunk, and plays the first minute on it.
-pub fn with_trunk(context: &Context) -> Result<bool> {
+pub(crate) fn with_trunk(context: &Context) -> Result<bool> {
     let help = "install Trunk: `cargo install --locked trunk`, or conda-forge's `trunk`";
     process::output(Command::new("trunk").arg("--version")).context(help)?;
     // The runner comes with `wasm-bindgen`, which Trunk would otherwise download from GitHub.
@@ -43,7 +43,7 @@ pub fn with_trunk(context: &Context) -> Result<bool> {
 }
 
 /// Builds the site and tests it in a browser.
-pub fn whole_site(context: &Context, filter: Option<&str>) -> Result<bool> {
+pub(crate) fn whole_site(context: &Context, filter: Option<&str>) -> Result<bool> {
     let mut tally = Tally::default();
     if !tally.check("page for release", || page::build(context))? {
         return tally.close();
@@ -57,7 +57,7 @@ pub fn whole_site(context: &Context, filter: Option<&str>) -> Result<bool> {
 }
 
 /// Builds a small site with each documentation tool in the manual, and tests it in a browser.
-pub fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
+pub(crate) fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
     let mut tally = Tally::default();
     let workshop = setup::run(context, &[Need::Wasm, Need::Browser, Need::Release])?;
     if !build_page(Build::Quick, &workshop, &mut tally)? || !tool(context, &mut tally)? {
@@ -76,7 +76,7 @@ pub fn other_tools(context: &Context, filter: Option<&str>) -> Result<bool> {
 }
 
 /// Runs the examples of docs/several-machines.md on this machine.
-pub fn several_machines(context: &Context) -> Result<bool> {
+pub(crate) fn several_machines(context: &Context) -> Result<bool> {
     let mut tally = Tally::default();
     let workshop = setup::run(context, &[])?;
     let mut cargo = workshop.command("cargo");
@@ -88,7 +88,7 @@ pub fn several_machines(context: &Context) -> Result<bool> {
 }
 
 /// Compares how Compose projects are read with what Compose makes of them.
-pub fn with_compose(context: &Context) -> Result<bool> {
+pub(crate) fn with_compose(context: &Context) -> Result<bool> {
     let (mut tally, mut cargo) = (Tally::default(), super::native_cargo(context));
     cargo.args(["test", "--quiet", "--tests", "compose::projects", "--", "--ignored"]);
     tally.tests("Compose projects", &mut cargo)?;
@@ -96,7 +96,7 @@ pub fn with_compose(context: &Context) -> Result<bool> {
 }
 
 /// Runs other people's clients against `highwater cluster`. `speed` gets a release build.
-pub fn real_clients(
+pub(crate) fn real_clients(
     context: &Context,
     workshop: &super::Workshop,
     filter: Option<&str>,

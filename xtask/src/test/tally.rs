@@ -15,7 +15,7 @@ const LAST: usize = 12;
 
 /// Results so far, one line a step.
 #[derive(Default)]
-pub struct Tally {
+pub(crate) struct Tally {
     steps: Vec<Step>,
     /// What the runners said of tests that failed, told again at the end.
     failures: Vec<String>,
@@ -52,17 +52,17 @@ impl Counts {
 }
 
 impl Tally {
-    pub fn yielding() -> Tally {
+    pub(crate) fn yielding() -> Tally {
         Tally { is_yielding: true, ..Tally::default() }
     }
 
-    pub fn append(&mut self, other: Tally) {
+    pub(crate) fn append(&mut self, other: Tally) {
         self.steps.extend(other.steps);
         self.failures.extend(other.failures);
     }
 
     /// Times what has to be done before the tests.
-    pub fn prepare<T>(&mut self, work: impl FnOnce() -> Result<T>) -> Result<T> {
+    pub(crate) fn prepare<T>(&mut self, work: impl FnOnce() -> Result<T>) -> Result<T> {
         let start = Instant::now();
         let result = work()?;
         self.note("setup", Counts::default(), start);
@@ -70,7 +70,7 @@ impl Tally {
     }
 
     /// Runs a check of our own. Returns whether it is good.
-    pub fn check(
+    pub(crate) fn check(
         &mut self,
         name: &'static str,
         run: impl FnOnce() -> Result<bool>,
@@ -83,7 +83,7 @@ impl Tally {
     }
 
     /// Runs a command that is itself the check. Returns whether it is good.
-    pub fn command(&mut self, name: &'static str, command: &mut Command) -> Result<bool> {
+    pub(crate) fn command(&mut self, name: &'static str, command: &mut Command) -> Result<bool> {
         if self.is_yielding {
             process::lower_priority(command);
         }
@@ -91,7 +91,7 @@ impl Tally {
     }
 
     /// Runs a command that runs tests and says how many passed and failed.
-    pub fn tests(&mut self, name: &'static str, command: &mut Command) -> Result<()> {
+    pub(crate) fn tests(&mut self, name: &'static str, command: &mut Command) -> Result<()> {
         if self.is_yielding {
             process::lower_priority(command);
         }
@@ -121,7 +121,7 @@ impl Tally {
     }
 
     /// Notes a step that could not be run because an earlier one failed.
-    pub fn not_run(&mut self, name: &'static str) {
+    pub(crate) fn not_run(&mut self, name: &'static str) {
         println!("[test] {name}: NOT RUN");
         self.note(name, Counts::of_check(false), Instant::now());
     }
@@ -132,7 +132,7 @@ impl Tally {
 
     /// Prints the table and, last, the total. On GitHub, the job's summary keeps the table.
     /// Returns whether all is good.
-    pub fn close(self) -> Result<bool> {
+    pub(crate) fn close(self) -> Result<bool> {
         println!();
         for line in &self.failures {
             println!("{line}");

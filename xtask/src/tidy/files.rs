@@ -14,13 +14,13 @@ pub struct File {
 
 impl File {
     /// What follows the last dot of its name.
-    pub fn extension(&self) -> &str {
+    pub(crate) fn extension(&self) -> &str {
         let name = self.path.rsplit('/').next().unwrap_or_default();
         name.rsplit_once('.').map_or("", |(_, extension)| extension)
     }
 
     /// Whether a program wrote it.
-    pub fn is_generated(&self) -> bool {
+    pub(crate) fn is_generated(&self) -> bool {
         // In two parts, so that this file is not taken for one.
         let mark = concat!("@", "generated");
         let is_lock = self.path.ends_with("package-lock.json") || self.path.ends_with(".lock");
@@ -29,14 +29,14 @@ impl File {
 
     /// Whether it is data that a program or another project wrote line by line: expectations of
     /// tests, recorded cases, pictures, a frozen dictionary.
-    pub fn is_data(&self) -> bool {
+    pub(crate) fn is_data(&self) -> bool {
         ["svg", "json", "jsonl", "csv", "snap", "txt"].contains(&self.extension())
             || self.path.split('/').any(|folder| ["goldens", "golden", "cases"].contains(&folder))
     }
 }
 
 /// All text files below `root`, without those that .gitignore leaves out, ordered by path.
-pub fn read(root: &Path) -> Result<Vec<File>> {
+pub(crate) fn read(root: &Path) -> Result<Vec<File>> {
     let ignored: Vec<String> = fs::read_to_string(root.join(".gitignore"))
         .context("cannot read .gitignore")?
         .lines()
@@ -69,7 +69,7 @@ fn collect(root: &Path, folder: &str, ignored: &[String], files: &mut Vec<File>)
 }
 
 /// Number and lengths of the Rust files, in words.
-pub fn summary(root: &Path) -> Result<String> {
+pub(crate) fn summary(root: &Path) -> Result<String> {
     let files = read(root)?;
     let rust = files.iter().filter(|file| file.extension() == "rs");
     let mut lengths: Vec<usize> = rust.map(|file| file.text.lines().count()).collect();

@@ -2,7 +2,7 @@
 
 /// An id: `R3.7`, `R6.9b`, `S4` or `I12`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Id {
+pub(crate) struct Id {
     kind: char,
     /// The chapter of a rule; 0 for the others.
     chapter: u32,
@@ -22,12 +22,12 @@ impl std::fmt::Display for Id {
 }
 
 impl Id {
-    pub fn is_rule(self) -> bool {
+    pub(crate) fn is_rule(self) -> bool {
         self.kind == 'R'
     }
 
     /// The id at the start of a text, and what follows. It must be a word of its own.
-    pub fn at_start(text: &str) -> Option<(Id, &str)> {
+    pub(crate) fn at_start(text: &str) -> Option<(Id, &str)> {
         let kind = text.chars().next().filter(|kind| "RSI".contains(*kind))?;
         let (chapter, rest) = match kind {
             'R' => {
@@ -46,7 +46,7 @@ impl Id {
 }
 
 /// An id that a text names.
-pub struct Found {
+pub(crate) struct Found {
     /// Which one.
     pub id: Id,
     /// Not written out: between the ends of a range, where numbers may be left out.
@@ -54,14 +54,14 @@ pub struct Found {
 }
 
 /// The words of a text, without the marks of comments and without addresses.
-pub fn plain(text: &str) -> String {
+pub(crate) fn plain(text: &str) -> String {
     let is_mark = |word: &&str| !word.is_empty() && word.chars().all(|c| "/!#*".contains(c));
     let words = text.split_whitespace().filter(|word| !is_mark(word) && !word.contains("://"));
     words.collect::<Vec<_>>().join(" ")
 }
 
 /// The ids in a plain text; `R4.1-R4.7` names seven.
-pub fn ids(text: &str) -> Vec<Found> {
+pub(crate) fn ids(text: &str) -> Vec<Found> {
     let mut ids = Vec::new();
     let mut read = 0;
     while let Some(at) = text[read..].find(['R', 'S', 'I']).map(|at| read + at) {
@@ -81,7 +81,7 @@ pub fn ids(text: &str) -> Vec<Found> {
 }
 
 /// The steps that a plain text cites: `step 8 of R3.6`, `R3.6 steps 2 to 4`.
-pub fn steps(text: &str) -> Vec<(Id, u32)> {
+pub(crate) fn steps(text: &str) -> Vec<(Id, u32)> {
     let mut found = Vec::new();
     for (at, _) in text.match_indices("tep") {
         let after = text[at + 3..].trim_start_matches('s').trim_start();
@@ -111,7 +111,7 @@ fn numbers(text: &str) -> (Vec<u32>, &str) {
 }
 
 /// A number at the start of a text, and what follows.
-pub fn number(text: &str) -> Option<(u32, &str)> {
+pub(crate) fn number(text: &str) -> Option<(u32, &str)> {
     let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     Some((text[..end].parse().ok()?, &text[end..]))
 }

@@ -54,7 +54,7 @@ const ALONE: &str = "protocol";
 const BROWSER: [&str; 6] = ["wasm-bindgen", "js-sys", "web-sys", "gloo", "yew", "serde-wasm"];
 
 /// Dependencies against the order, by what `cargo metadata` tells of the manifests.
-pub fn problems(metadata: &str) -> Vec<Problem> {
+pub(crate) fn problems(metadata: &str) -> Vec<Problem> {
     let metadata: Value = serde_json::from_str(metadata).expect("cargo writes JSON");
     let packages = metadata["packages"].as_array().expect("there are packages").iter();
     let is_default = |package: &Value| {

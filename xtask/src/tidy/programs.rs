@@ -4,7 +4,7 @@ use super::Problem;
 use super::files::File;
 
 /// Files in a crate's `tests` that would be a second program, or that `tests/main.rs` doesn't name.
-pub fn problems(files: &[File]) -> Vec<Problem> {
+pub(crate) fn problems(files: &[File]) -> Vec<Problem> {
     let problem = |file: &File| {
         let (folder, name) = place(file).filter(|(_, name)| *name != "main")?;
         let main = files.iter().find(|other| place(other) == Some((folder, "main")));

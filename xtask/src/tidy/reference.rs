@@ -22,7 +22,7 @@ struct Entry<'a> {
 
 /// Citations of what has no entry or no such step, entries that no test names, reasons that are not
 /// needed any more, and rules that the evidence leaves out.
-pub fn problems(files: &[File]) -> Vec<Problem> {
+pub(crate) fn problems(files: &[File]) -> Vec<Problem> {
     let mut problems = Vec::new();
     let mut entries = BTreeMap::new();
     for file in files.iter().filter(|file| file.path.starts_with(FOLDER)) {

@@ -14,7 +14,7 @@ const MACHINE_PATHS: [&str; 3] =
     [concat!("/ro", "ot/"), concat!("/ho", "me/"), concat!("/wo", "rk/")];
 
 /// What is wrong with a file's text.
-pub fn problems(file: &File) -> Vec<Problem> {
+pub(crate) fn problems(file: &File) -> Vec<Problem> {
     let mut problems = Vec::new();
     let mut add = |line: usize, message: String| {
         problems.push(Problem { file: file.path.clone(), line, message });

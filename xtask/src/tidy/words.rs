@@ -20,7 +20,7 @@ const AS_ENUM: [&str; 3] = ["group-", "thing-", "wanted-"];
 
 /// Each text that no code reads: `page-crash-leader` is read as `.crash_leader`, or as
 /// `.crash_leader_wordings`.
-pub fn problems(files: &[File]) -> Vec<Problem> {
+pub(crate) fn problems(files: &[File]) -> Vec<Problem> {
     let code = || files.iter().filter(|file| file.extension() == "rs");
     // A method can also be passed as a function: `Texts::clause_and`.
     let after = |mark| code().flat_map(move |file| names_after(mark, &file.text));

@@ -25,7 +25,7 @@ pub(crate) struct GroupAccount {
 }
 
 impl GroupAccount {
-    pub fn by_kind(&self) -> [(Kind, &[Records]); 4] {
+    pub(crate) fn by_kind(&self) -> [(Kind, &[Records]); 4] {
         [
             (Kind::Skipped, &self.skipped),
             (Kind::Unwritten, &self.unwritten),
@@ -35,7 +35,7 @@ impl GroupAccount {
     }
 
     /// How many records it skipped, and how many it repeated.
-    pub fn counts(&self) -> [u64; 2] {
+    pub(crate) fn counts(&self) -> [u64; 2] {
         [&self.skipped, &self.repeated].map(|all| all.iter().map(|records| records.count).sum())
     }
 }

@@ -86,7 +86,7 @@ impl Group {
         }
     }
 
-    pub fn lost(&self) -> u64 {
+    pub(crate) fn lost(&self) -> u64 {
         self.losses.iter().map(|(_, count)| count).sum()
     }
 
@@ -109,7 +109,7 @@ impl Group {
 }
 
 impl Groups {
-    pub fn new(
+    pub(crate) fn new(
         run: &Run,
         ledger: &Ledger,
         accounts: &[PartitionAccount],
@@ -145,7 +145,7 @@ impl Groups {
     }
 
     /// A row is empty where nothing is known.
-    pub fn observed(history: &History, observed: &Observed, (from, to): Interval) -> Groups {
+    pub(crate) fn observed(history: &History, observed: &Observed, (from, to): Interval) -> Groups {
         let all = history.partitions.iter().zip(&observed.availability).zip(&observed.unknown);
         let each = all.map(|((partition, of), unknown)| {
             let mut group = Group::of_one(partition, of, &PartitionAccount::default());
@@ -169,13 +169,13 @@ impl Groups {
         Groups { ranked }
     }
 
-    pub fn worst(&self) -> Option<PartitionId> {
+    pub(crate) fn worst(&self) -> Option<PartitionId> {
         let (group, _) = self.ranked.first()?;
         (group.harm() != Default::default()).then(|| group.members[0])
     }
 
     /// At most `count` rows, with every partition in one of them. The last may be of unlike ones.
-    pub fn rows(&self, count: usize) -> Vec<(&Group, bool)> {
+    pub(crate) fn rows(&self, count: usize) -> Vec<(&Group, bool)> {
         let shown = &self.ranked[..count.min(self.ranked.len())];
         let rows = shown.iter().enumerate().map(|(i, (group, rest))| {
             let is_rest = i + 1 == shown.len() && rest.members.len() > group.members.len();

@@ -24,7 +24,7 @@ pub(crate) struct Outage {
 }
 
 impl Outages {
-    pub fn new<'a>(
+    pub(crate) fn new<'a>(
         id: PartitionId,
         clients: &[usize],
         of: &dyn Fn(usize) -> &'a ledger::Outages,
@@ -42,7 +42,7 @@ impl Outages {
     }
 
     /// Who was out during the outage of a client, as in [`Outage::only`].
-    pub fn out_with(&self, client: usize, outage: Interval) -> Vec<usize> {
+    pub(crate) fn out_with(&self, client: usize, outage: Interval) -> Vec<usize> {
         out_with((outage, client), &self.each, self.clients)
     }
 }

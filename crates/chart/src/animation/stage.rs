@@ -67,7 +67,7 @@ pub(super) struct Stage<'a> {
 }
 
 impl<'a> Stage<'a> {
-    pub fn new(
+    pub(crate) fn new(
         (flow, run): (&'a ClusterPicture, &'a Run),
         window: Option<(Time, Time)>,
         top: f64,
@@ -94,7 +94,7 @@ impl<'a> Stage<'a> {
     }
 
     /// The cluster below its caption.
-    pub fn draw(&self, time: Time, motion: &Motion, is_still: bool) -> Drawing {
+    pub(crate) fn draw(&self, time: Time, motion: &Motion, is_still: bool) -> Drawing {
         let mut drawing = self.flow.draw(self.run, &self.layout, (time, motion), is_still);
         let (pen, small) =
             (Pen { size: LARGE, ..Pen::new("f-ink") }, Pen::new("f-muted").anchored(Anchor::End));
@@ -119,12 +119,12 @@ impl<'a> Stage<'a> {
     }
 
     /// The text on the clock.
-    pub fn reading(&self, time: Time) -> String {
+    pub(crate) fn reading(&self, time: Time) -> String {
         Pen::new("f-on").write((0.0, self.axis_y() + 17.0), &self.time_label(time))
     }
 
     /// Lets the clock's line pass behind labels.
-    pub fn clock_mask(&self) -> String {
+    pub(crate) fn clock_mask(&self) -> String {
         let outline = |rect: &Rect| {
             let [x, y, width, height] =
                 [rect.x, rect.y + self.charts_top, rect.width, rect.height].map(Num);
@@ -138,7 +138,7 @@ impl<'a> Stage<'a> {
     }
 
     /// The clock at an instant, with the element that `moves` it from there.
-    pub fn clock(&self, time: Time, readings: &str, moves: &str) -> String {
+    pub(crate) fn clock(&self, time: Time, readings: &str, moves: &str) -> String {
         let (axis, y) = (&self.charts.axis, self.axis_y() + 3.0);
         let place = format!("<g transform=\"translate({})\">{moves}", Num(axis.x_of(time)));
         let line = path(

@@ -40,7 +40,7 @@ pub(super) struct Timeline {
 }
 
 impl Timeline {
-    pub fn new(flow: &ClusterPicture, run: &Run, (start, end): (Time, Time)) -> Timeline {
+    pub(crate) fn new(flow: &ClusterPicture, run: &Run, (start, end): (Time, Time)) -> Timeline {
         let first = |least: Gravity| {
             let mut all = flow.moments.iter().filter(|it| it.gravity >= least).map(|it| it.time);
             all.find(|time| (start..=end).contains(time))
@@ -62,31 +62,31 @@ impl Timeline {
         Timeline { window: (start, end), legs: all }
     }
 
-    pub fn start(&self) -> Time {
+    pub(crate) fn start(&self) -> Time {
         self.window.0
     }
 
-    pub fn end(&self) -> Time {
+    fn end(&self) -> Time {
         self.window.1
     }
 
-    pub fn length(&self) -> Wall {
+    pub(crate) fn length(&self) -> Wall {
         self.wall(self.end())
     }
 
     /// `None` from the end on.
-    pub fn leg_at(&self, time: Time) -> Option<&Leg> {
+    pub(crate) fn leg_at(&self, time: Time) -> Option<&Leg> {
         self.legs.iter().find(|leg| time < leg.to)
     }
 
-    pub fn wall(&self, time: Time) -> Wall {
+    pub(crate) fn wall(&self, time: Time) -> Wall {
         let Some(leg) = self.leg_at(time).or(self.legs.last()) else { return 0 };
         let wall = leg.begins + leg.wall_until(time);
         wall / TICK * TICK
     }
 
     /// The start, each change of the rate, and the end.
-    pub fn keys(&self) -> impl Iterator<Item = (Wall, Time)> {
+    pub(crate) fn keys(&self) -> impl Iterator<Item = (Wall, Time)> {
         let times = [self.start()].into_iter().chain(self.legs.iter().map(|leg| leg.to));
         times.map(|time| (self.wall(time), time))
     }

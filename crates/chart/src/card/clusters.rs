@@ -24,7 +24,11 @@ pub(super) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub fn all(run: &'a Run, ghost: Option<Ghost<'a>>, viewpoint: Viewpoint) -> Vec<Cluster<'a>> {
+    pub(crate) fn all(
+        run: &'a Run,
+        ghost: Option<Ghost<'a>>,
+        viewpoint: Viewpoint,
+    ) -> Vec<Cluster<'a>> {
         let Viewpoint { shown: (partition, is_whole), language, .. } = viewpoint;
         let of = |run: &'a Run, partition: PartitionId, heading: Option<&'a str>| {
             let flow =
@@ -46,11 +50,11 @@ impl<'a> Cluster<'a> {
         earlier.into_iter().chain(of(run, partition, Some(after))).collect()
     }
 
-    pub fn height(&self) -> f64 {
+    pub(crate) fn height(&self) -> f64 {
         self.layout.height + self.heading.map_or(0.0, |_| HEADING)
     }
 
-    pub fn draw(&self, time: Time) -> String {
+    pub(crate) fn draw(&self, time: Time) -> String {
         let when = (time.min(self.run.now()), &Motion::Paused);
         let picture = self.flow.draw(self.run, &self.layout, when, true).sketch.markup();
         match self.heading {

@@ -51,7 +51,7 @@ pub(super) struct Content<'a> {
 }
 
 impl<'a> Content<'a> {
-    pub fn new(frame: &mut Frame<'a>) -> Content<'a> {
+    pub(crate) fn new(frame: &mut Frame<'a>) -> Content<'a> {
         let kinds = match frame.options.panels.is_empty() {
             true => PanelKind::suited(frame.names.history),
             false => frame.options.panels.clone(),
@@ -79,7 +79,7 @@ impl<'a> Content<'a> {
     }
 
     /// From top to bottom.
-    pub fn rows(&self, frame: &Frame, squeeze: Squeeze) -> Vec<Row<'_>> {
+    pub(crate) fn rows(&self, frame: &Frame, squeeze: Squeeze) -> Vec<Row<'_>> {
         let is_chosen =
             |it: &Plot| frame.partition.is_some_and(|own| std::ptr::eq(own, it.subject.partition));
         let plots = self.plots.iter().filter(|it| squeeze < Squeeze::Single || is_chosen(it));

@@ -14,7 +14,7 @@ use highwater_words::{count as thousands, texts};
 const SENTENCES_MAX: usize = 12;
 
 impl Frame<'_> {
-    pub fn title(&self) -> String {
+    pub(crate) fn title(&self) -> String {
         match self.partition {
             Some(p) => self.words.title(&self.names.partition(p.partition)),
             None => self.words.nothing.to_string(),
@@ -22,7 +22,7 @@ impl Frame<'_> {
     }
 
     /// The picture in sentences: what a reader would take from it.
-    pub fn description(&self) -> String {
+    pub(crate) fn description(&self) -> String {
         let (words, axis) = (self.words, self.picture.axis);
         let in_run = |time: Time| time_label(time.0, 1_000, axis.to.0.max(1_000_000));
         let at = |time: Time| self.wall_clock(time, 1_000).unwrap_or_else(|| in_run(time));

@@ -30,16 +30,16 @@ pub(super) struct Subject<'a> {
 }
 
 impl<'a> Subject<'a> {
-    pub fn id(&self) -> PartitionId {
+    pub(crate) fn id(&self) -> PartitionId {
         self.partition.partition
     }
 
     /// The words for something that is true of it during a span.
-    pub fn claim(&self, span: Interval, statement: impl Into<Statement>) -> Wordings {
+    pub(crate) fn claim(&self, span: Interval, statement: impl Into<Statement>) -> Wordings {
         self.labeler.label(self.id(), span, statement.into())
     }
 
-    pub fn own_account(&self) -> Option<&'a PartitionAccount> {
+    pub(crate) fn own_account(&self) -> Option<&'a PartitionAccount> {
         self.account?.partition(self.id())
     }
 }
@@ -93,7 +93,7 @@ pub(super) struct Lane {
 }
 
 impl Lane {
-    pub fn new(kind: PanelKind, id: Option<u16>, names: Wordings, bands: Vec<Band>) -> Lane {
+    pub(crate) fn new(kind: PanelKind, id: Option<u16>, names: Wordings, bands: Vec<Band>) -> Lane {
         Lane { kind, ids: Vec::from_iter(id), names, bands, owner: None, summary: None }
     }
 }
@@ -118,7 +118,7 @@ pub(super) struct Band {
 }
 
 impl Band {
-    pub fn new(span: Interval, class: Class, texts: Wordings) -> Band {
+    pub(crate) fn new(span: Interval, class: Class, texts: Wordings) -> Band {
         Band { span, class, note: texts.first().cloned().unwrap_or_default(), texts }
     }
 }
@@ -158,11 +158,11 @@ pub(super) struct Line<'a> {
 }
 
 impl Line<'_> {
-    pub fn last(&self) -> Offset {
+    pub(crate) fn last(&self) -> Offset {
         self.pieces.last().and_then(|(_, series, span)| series.at(span.1)).unwrap_or(0)
     }
 
-    pub fn at(&self, time: Time) -> Option<Offset> {
+    pub(crate) fn at(&self, time: Time) -> Option<Offset> {
         let begun = self.pieces.partition_point(|(.., span)| span.0 <= time);
         let (_, series, span) = self.pieces[..begun].last()?;
         series.at(time).filter(|value| time <= span.1 && *value >= 0)

@@ -38,7 +38,13 @@ impl Frame<'_> {
     }
 
     /// Offers a zoom to some records, unless the picture shows that already.
-    pub fn offer_zoom(&mut self, rect: Rect, of: &PartitionHistory, records: &Records, text: &str) {
+    pub(crate) fn offer_zoom(
+        &mut self,
+        rect: Rect,
+        of: &PartitionHistory,
+        records: &Records,
+        text: &str,
+    ) {
         let window = self.window_of(of, records);
         if window != (self.picture.axis.from, self.picture.axis.to) {
             self.overlay.zooms.push(Zoom {

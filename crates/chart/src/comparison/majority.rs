@@ -22,7 +22,7 @@ pub(crate) struct BesideMajority {
 }
 
 impl BesideMajority {
-    pub fn new(run: &Run, partition: PartitionId) -> Option<BesideMajority> {
+    pub(crate) fn new(run: &Run, partition: PartitionId) -> Option<BesideMajority> {
         let rows = Comparison::with(run, partition)?.rows;
         let kafka = rows.iter().find(|row| {
             matches!(
@@ -34,7 +34,7 @@ impl BesideMajority {
         Some(BesideMajority { kafka: kafka.figures.clone(), majority: majority.figures.clone() })
     }
 
-    pub fn chart(&self, run: &Run, options: &Options) -> Chart {
+    pub(crate) fn chart(&self, run: &Run, options: &Options) -> Chart {
         let words = highwater_words::compare(options.language);
         let rows = [
             SchemeRow::new(words.isr.to_owned(), &self.kafka),

@@ -78,11 +78,11 @@ fn in_trouble(mail: &Mail) -> bool {
 
 impl Arrow {
     /// Whether it waits or waited longer than on its way, or is lost.
-    pub fn in_trouble(&self) -> bool {
+    pub(crate) fn in_trouble(&self) -> bool {
         in_trouble(&self.mail)
     }
 
-    pub fn joins(&self, node: NodeId) -> bool {
+    pub(crate) fn joins(&self, node: NodeId) -> bool {
         self.from == node || self.to == node
     }
 
@@ -187,7 +187,7 @@ impl Arrow {
     }
 
     /// Puts its label beside it, if there is room.
-    pub fn label(
+    pub(crate) fn label(
         &self,
         frame: &mut Frame,
         traffic: Traffic<'_>,

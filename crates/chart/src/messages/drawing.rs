@@ -79,7 +79,7 @@ impl<'a> Drawing<'a> {
         Drawing { frame, traffic, subject, lanes, occupied, captions, marks }
     }
 
-    pub fn draw(mut self) -> SpaceTime {
+    pub(crate) fn draw(mut self) -> SpaceTime {
         let arrows = arrow::arrows(&self.frame, self.traffic, &self.subject);
         let dots = &node_actions(&self.frame, self.traffic, &self.subject);
         let nodes = self.nodes(&arrows, dots);

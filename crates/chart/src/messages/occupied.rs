@@ -9,18 +9,18 @@ pub(crate) struct Occupied {
 
 impl Occupied {
     /// Takes the first of `candidates` that overlaps nothing taken before.
-    pub fn place(&mut self, candidates: &[Rect]) -> Option<Rect> {
+    pub(crate) fn place(&mut self, candidates: &[Rect]) -> Option<Rect> {
         let chosen = *candidates.iter().find(|rect| self.is_free(rect))?;
         self.taken.push(chosen);
         Some(chosen)
     }
 
-    pub fn is_free(&self, rect: &Rect) -> bool {
+    fn is_free(&self, rect: &Rect) -> bool {
         !self.taken.iter().any(|other| rect.overlaps(other))
     }
 
     /// Takes a place whether or not it is free.
-    pub fn take(&mut self, rect: Rect) {
+    pub(crate) fn take(&mut self, rect: Rect) {
         self.taken.push(rect);
     }
 }

@@ -18,7 +18,7 @@ pub(crate) struct Subject {
 const NAMED_MAX: usize = 3;
 
 impl Subject {
-    pub fn new(names: Names<'_>, partitions: &[PartitionId]) -> Subject {
+    pub(crate) fn new(names: Names<'_>, partitions: &[PartitionId]) -> Subject {
         let partitions = order::distinct(partitions.iter().copied());
         let name = |partition: &PartitionId| names.partition(*partition);
         let full: Vec<String> = partitions.iter().map(name).collect();
@@ -32,21 +32,21 @@ impl Subject {
         Subject { partitions, tags, names: full, words: names.words }
     }
 
-    pub fn contains(&self, partition: PartitionId) -> bool {
+    pub(crate) fn contains(&self, partition: PartitionId) -> bool {
         self.partitions.contains(&partition)
     }
 
     /// All of them, ascending, with their short names.
-    pub fn each(&self) -> impl Iterator<Item = (PartitionId, &str)> {
+    pub(crate) fn each(&self) -> impl Iterator<Item = (PartitionId, &str)> {
         self.partitions.iter().copied().zip(self.tags.iter().map(String::as_str))
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.partitions.len()
     }
 
     /// For a heading, the longest first: all names, the first few, how many there are.
-    pub fn titles(&self) -> [String; 3] {
+    pub(crate) fn titles(&self) -> [String; 3] {
         let Some(first) = self.names.first() else { return Default::default() };
         let count = self.len();
         if count == 1 {
@@ -61,7 +61,7 @@ impl Subject {
         ]
     }
 
-    pub fn tagged(&self, partition: PartitionId, said: String) -> String {
+    pub(crate) fn tagged(&self, partition: PartitionId, said: String) -> String {
         match self.each().find(|(own, _)| *own == partition) {
             Some((_, tag)) if self.len() > 1 => says(self.words, tag, said),
             _ => said,
@@ -69,7 +69,7 @@ impl Subject {
     }
 
     /// What one message says of several of them, after a word for all.
-    pub fn joined(&self, word: &str, said: Vec<(PartitionId, String)>) -> String {
+    pub(crate) fn joined(&self, word: &str, said: Vec<(PartitionId, String)>) -> String {
         let count = said.len();
         let shown = if count > NAMED_MAX + 1 { NAMED_MAX } else { count };
         let each = said.into_iter().take(shown);

@@ -2,7 +2,7 @@
 
 mod brokers;
 mod controllers;
-pub mod grid;
+pub(crate) mod grid;
 mod harm;
 mod instant;
 mod links;
@@ -18,15 +18,15 @@ mod returns;
 mod transactions;
 mod waits;
 
-pub use instant::Instant;
-pub use note::{Note, Rank};
+pub(crate) use instant::Instant;
+pub(crate) use note::{Note, Rank};
 
 use super::rendered::{Node, Party};
 use highwater_protocol::{NodeId, Offset};
 use std::ops::Range;
 
 /// A client, a group, the controllers, or the brokers without a replica.
-pub struct Card {
+pub(crate) struct Card {
     pub node: Option<Node>,
     pub title: Note,
     pub members: Vec<Member>,
@@ -34,7 +34,7 @@ pub struct Card {
 }
 
 /// A process that has no card of its own.
-pub struct Member {
+pub(crate) struct Member {
     pub node: Node,
     pub name: String,
     /// What is wrong with its process.
@@ -45,7 +45,7 @@ pub struct Member {
 
 /// What a cell's colour and shape say of its records.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum State {
+pub(crate) enum State {
     Committed,
     Uncommitted,
     /// Acknowledged, and in no other log.
@@ -72,11 +72,11 @@ pub enum State {
     AbortMarker,
 }
 
-pub type Span = (Range<Offset>, State);
+pub(crate) type Span = (Range<Offset>, State);
 
 /// One partition.
 #[derive(Default)]
-pub struct Log {
+pub(crate) struct Log {
     pub rows: Vec<Row>,
     pub high_watermark: Option<(Offset, Note)>,
     pub last_stable: Option<(Offset, Note)>,
@@ -95,7 +95,7 @@ pub struct Log {
 }
 
 /// One replica.
-pub struct Row {
+pub(crate) struct Row {
     pub broker: NodeId,
     pub role: Note,
     pub is_in_isr: bool,
@@ -116,7 +116,7 @@ pub struct Row {
 
 /// The broker that a follower copies from.
 #[derive(Clone, Copy)]
-pub struct Source {
+pub(crate) struct Source {
     pub broker: NodeId,
     pub is_cut: bool,
     /// Whether the follower is asking for the record after its last.
@@ -124,14 +124,14 @@ pub struct Source {
 }
 
 /// Offsets at which the leader has other records than some replicas have, or just had.
-pub struct Replaced {
+pub(crate) struct Replaced {
     pub bracket: Bracket,
     pub older: Vec<NodeId>,
     pub newer: Vec<NodeId>,
 }
 
 /// Where a client sends its records.
-pub struct Write {
+pub(crate) struct Write {
     pub from: Party,
     pub to: NodeId,
     pub is_cut: bool,
@@ -139,14 +139,14 @@ pub struct Write {
 }
 
 #[derive(Clone)]
-pub struct Bracket {
+pub(crate) struct Bracket {
     pub offsets: Range<Offset>,
     pub note: Note,
 }
 
 /// A consumer or a group in one partition.
 #[derive(Default)]
-pub struct Reading {
+pub(crate) struct Reading {
     pub members: Vec<u16>,
     pub position: Option<(Offset, Note)>,
     pub committed: Option<(Offset, Note)>,
@@ -156,7 +156,7 @@ pub struct Reading {
 }
 
 /// A producer's own numbers of its records, which show duplicates and order.
-pub struct Numbers {
+pub(crate) struct Numbers {
     pub name: Note,
     /// Offsets, and the number at the first of them.
     pub runs: Vec<(Range<Offset>, u64)>,

@@ -13,7 +13,7 @@ mod pointers;
 mod replaced;
 mod sessions;
 
-pub use messages::Token;
+pub(crate) use messages::Token;
 
 use super::Motion;
 use super::content::{Instant, Note};
@@ -30,7 +30,7 @@ use highwater_words::count;
 use labels::{Line, Side};
 
 #[derive(Default)]
-pub struct Drawing {
+pub(crate) struct Drawing {
     pub sketch: Sketch,
     /// What is under way.
     pub tokens: Vec<Token>,
@@ -65,7 +65,7 @@ pub(super) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    pub fn new(layout: &'a Layout, is_still: bool) -> Canvas<'a> {
+    pub(crate) fn new(layout: &'a Layout, is_still: bool) -> Canvas<'a> {
         let (drawing, taken, clients, remarks) = Default::default();
         Canvas {
             drawing,
@@ -85,7 +85,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Writes the remarks into what is left of the lines of labels, and ends the description.
-    pub fn conclude(&mut self, instant: &Instant) {
+    pub(crate) fn conclude(&mut self, instant: &Instant) {
         let layout = self.layout;
         let table = layout
             .table
@@ -107,7 +107,7 @@ impl<'a> Canvas<'a> {
         self.keep_claims(instant);
     }
 
-    pub fn keep_claims(&mut self, instant: &Instant) {
+    pub(crate) fn keep_claims(&mut self, instant: &Instant) {
         self.drawing.scene.claims.append(&mut instant.labeler.take_claims());
     }
 

@@ -1,10 +1,10 @@
 //! What the picture needs to know of a whole run, gathered once.
 
-pub mod cast;
-pub mod copies;
-pub mod decided;
-pub mod grid;
-pub mod losses;
+pub(crate) mod cast;
+pub(crate) mod copies;
+pub(crate) mod decided;
+pub(crate) mod grid;
+pub(crate) mod losses;
 
 use super::trips::Traffic;
 use crate::claims::Fall;
@@ -23,7 +23,7 @@ use std::ops::Range;
 const LOGS_MAX: usize = 2;
 
 /// What the picture's rows are.
-pub enum Form {
+pub(crate) enum Form {
     /// Brokers, with their logs of one or two partitions.
     Replicas,
     /// Partitions, each with its leader's log.
@@ -35,7 +35,7 @@ pub enum Form {
 impl Form {
     /// Also returns the partitions whose logs are needed. Of Kafka's own partitions, only the
     /// `chosen` one is shown.
-    pub fn choose<'a>(
+    pub(crate) fn choose<'a>(
         run: &'a Run,
         ledger: &Ledger,
         chosen: PartitionId,
@@ -55,7 +55,7 @@ impl Form {
 }
 
 /// Whether clients fail, and nothing ever tells one replica from another.
-pub fn is_about_clients(run: &Run) -> bool {
+pub(crate) fn is_about_clients(run: &Run) -> bool {
     let is_client = |end| matches!(end, Endpoint::Producer(_) | Endpoint::Consumer(_));
     let (schedule, history) = (run.schedule(), run.history());
     let actions = schedule.actions.iter().map(|timed| &timed.action);
@@ -74,7 +74,7 @@ pub fn is_about_clients(run: &Run) -> bool {
 }
 
 /// Whether the script does something to a broker, or to a link of its own.
-pub fn is_touched(run: &Run, id: NodeId) -> bool {
+pub(crate) fn is_touched(run: &Run, id: NodeId) -> bool {
     first_touched(run, id).is_some()
 }
 
@@ -86,12 +86,12 @@ fn first_touched(run: &Run, id: NodeId) -> Option<Time> {
     first.map(|timed| timed.at)
 }
 
-pub fn rack_of(run: &Run, id: NodeId) -> Option<u16> {
+pub(crate) fn rack_of(run: &Run, id: NodeId) -> Option<u16> {
     run.schedule().broker(id)?.config.broker_rack
 }
 
 /// The facts of one partition.
-pub struct Facts {
+pub(crate) struct Facts {
     pub partition: PartitionId,
     pub cast: Cast,
     pub losses: Losses,
@@ -104,7 +104,7 @@ pub struct Facts {
 }
 
 impl Facts {
-    pub fn new(run: &Run, ledger: &Ledger, own: &PartitionHistory) -> Facts {
+    pub(crate) fn new(run: &Run, ledger: &Ledger, own: &PartitionHistory) -> Facts {
         let (partition, mut diverged) = (own.partition, Vec::new());
         for found in
             run.divergences().iter().filter(|it| it.is_lasting && it.partition == partition)
@@ -125,7 +125,7 @@ impl Facts {
         }
     }
 
-    pub fn history<'a>(&self, run: &'a Run) -> &'a PartitionHistory {
+    pub(crate) fn history<'a>(&self, run: &'a Run) -> &'a PartitionHistory {
         run.history().partition(self.partition).expect("it was made of this run")
     }
 }

@@ -2,15 +2,15 @@
 //! nothing moves while the run plays. Nothing is scaled: where room is short, things give way.
 
 mod cards;
-pub mod folds;
+pub(crate) mod folds;
 mod grid;
 mod needs;
 mod panes;
 
-pub use cards::{CARD_PADDING, CARD_TITLE, Cards, chip_width};
-pub use grid::Table;
-pub use needs::Needs;
-pub use panes::{Controls, Pane};
+pub(crate) use cards::{CARD_PADDING, CARD_TITLE, Cards, chip_width};
+pub(crate) use grid::Table;
+pub(crate) use needs::Needs;
+pub(crate) use panes::{Controls, Pane};
 
 use crate::look::{LINE, ROW, ROW_LEAST, ROW_TIGHT};
 use cards::Style;
@@ -21,7 +21,7 @@ const NARROW: f64 = 560.0;
 const EDGE: f64 = 2.0;
 
 #[derive(Default)]
-pub struct Layout {
+pub(crate) struct Layout {
     pub width: f64,
     pub height: f64,
     pub caption_lines: usize,
@@ -82,7 +82,7 @@ fn steps(needs: &Needs, width: f64) -> Vec<Step> {
 impl Layout {
     /// The roomiest layout that fits. If none does, it is higher, unless it can't scroll: then
     /// replicas are left out.
-    pub fn new(needs: &Needs, (width, height): (f64, f64)) -> Layout {
+    pub(crate) fn new(needs: &Needs, (width, height): (f64, f64)) -> Layout {
         let mut all = steps(needs, width);
         let last = all[all.len() - 1];
         if !needs.can_scroll && needs.grid.is_none() {
@@ -99,7 +99,7 @@ impl Layout {
     }
 
     /// The least height without scrolling, and that at which nothing gives way.
-    pub fn heights(needs: &Needs, width: f64) -> (f64, f64) {
+    pub(crate) fn heights(needs: &Needs, width: f64) -> (f64, f64) {
         let all = steps(needs, width);
         let height = |step, most| Layout::at(needs, width, step, (0.0, most)).height;
         (height(all[all.len() - 1], 0.0), height(all[0], f64::MAX))

@@ -37,7 +37,7 @@ pub(crate) struct Slow {
 
 impl Slow {
     /// Three seconds for the reader, at a quarter of the `usual` rate.
-    pub fn around(time: Time, usual: u64) -> Slow {
+    fn around(time: Time, usual: u64) -> Slow {
         let (from, to) = (Time(time.0.saturating_sub(usual / 4)), time + Micros(usual / 2));
         Slow { from, to, rate: usual / 4, reason: Reason::Failure }
     }

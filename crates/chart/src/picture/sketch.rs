@@ -44,24 +44,29 @@ pub(crate) struct Pen<'a> {
 }
 
 impl<'a> Pen<'a> {
-    pub fn new(class: &'a str) -> Pen<'a> {
+    pub(crate) fn new(class: &'a str) -> Pen<'a> {
         Pen { class, size: SMALL, bold: false, anchor: Anchor::Start }
     }
 
-    pub fn bold(self, size: f64) -> Pen<'a> {
+    pub(crate) fn bold(self, size: f64) -> Pen<'a> {
         Pen { size, bold: true, ..self }
     }
 
-    pub fn anchored(self, anchor: Anchor) -> Pen<'a> {
+    pub(crate) fn anchored(self, anchor: Anchor) -> Pen<'a> {
         Pen { anchor, ..self }
     }
 
-    pub fn width(&self, text: &str) -> f64 {
+    pub(crate) fn width(&self, text: &str) -> f64 {
         text_width(text, self.size, self.bold)
     }
 
     /// A text in at most so many lines; `None` if it needs more.
-    pub fn wrap<'t>(&self, mut text: &'t str, room: f64, most: usize) -> Option<Vec<&'t str>> {
+    pub(crate) fn wrap<'t>(
+        &self,
+        mut text: &'t str,
+        room: f64,
+        most: usize,
+    ) -> Option<Vec<&'t str>> {
         let mut lines = Vec::new();
         while self.width(text) > room {
             // Chinese breaks before any ideograph, and a line's first word after an underscore.
@@ -82,7 +87,7 @@ impl<'a> Pen<'a> {
         (lines.len() <= most).then_some(lines)
     }
 
-    pub fn write(&self, (x, y): (f64, f64), text: &str) -> String {
+    pub(crate) fn write(&self, (x, y): (f64, f64), text: &str) -> String {
         let size = self.size;
         let (class, bold) = (self.class, if self.bold { " f-b" } else { "" });
         let size =
@@ -116,11 +121,11 @@ pub(crate) struct Sketch {
 }
 
 impl Sketch {
-    pub fn add(&mut self, layer: Layer, element: String) {
+    pub(crate) fn add(&mut self, layer: Layer, element: String) {
         self.elements.push((layer, element));
     }
 
-    pub fn markup(&self) -> String {
+    pub(crate) fn markup(&self) -> String {
         let places = order::distinct(
             self.elements.iter().enumerate().map(|(index, own)| (own.0 as usize, index)),
         );

@@ -33,7 +33,7 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    pub fn part(self) -> Part {
+    fn part(self) -> Part {
         match self {
             Kind::Send | Kind::Copy | Kind::Read => Part::Brokers,
             Kind::Confirm => Part::Fetches,
@@ -61,20 +61,20 @@ pub(crate) struct Trip {
 }
 
 impl Trip {
-    pub fn sent(&self) -> Time {
+    pub(crate) fn sent(&self) -> Time {
         self.stops[0].0
     }
 
     /// How long it moves.
-    pub fn length(&self) -> Micros {
+    pub(crate) fn length(&self) -> Micros {
         self.stops[1].0.since(self.sent())
     }
 
-    pub fn count(&self) -> i64 {
+    pub(crate) fn count(&self) -> i64 {
         self.offsets.end - self.offsets.start
     }
 
-    pub fn share_at(&self, time: Time) -> f64 {
+    pub(crate) fn share_at(&self, time: Time) -> f64 {
         let [(_, first), (end, last)] = self.stops;
         if time >= end {
             return last;
@@ -93,7 +93,7 @@ pub(crate) struct Traffic {
 }
 
 impl Traffic {
-    pub fn new(run: &Run, partition: PartitionId) -> Traffic {
+    pub(crate) fn new(run: &Run, partition: PartitionId) -> Traffic {
         const EVENTS: u64 = 10_000;
         let stretch = run.now().0.saturating_mul(EVENTS) / run.events().max(1);
         let stretch = Micros(stretch.clamp(20_000, 1_000_000));
@@ -101,7 +101,7 @@ impl Traffic {
     }
 
     /// At least those that are under way at a time.
-    pub fn around(&self, run: &Run, time: Time) -> Rc<[Trip]> {
+    fn around(&self, run: &Run, time: Time) -> Rc<[Trip]> {
         let start = Time(time.0 / self.stretch.0 * self.stretch.0);
         let mut kept = self.kept.borrow_mut();
         if let Some((_, trips)) = kept.as_ref().filter(|(of, _)| *of == start) {
@@ -114,7 +114,7 @@ impl Traffic {
     }
 
     /// In the order of sending.
-    pub fn between(&self, run: &Run, from: Time, to: Time) -> Vec<Trip> {
+    pub(crate) fn between(&self, run: &Run, from: Time, to: Time) -> Vec<Trip> {
         let to = to.min(run.now());
         let at_end: OnceCell<Vec<MessageView>> = OnceCell::new();
         let mut supplied: Vec<Party> = Vec::new();

@@ -27,7 +27,7 @@ pub(super) struct Attributes<'a> {
 
 impl<'a> Attributes<'a> {
     /// From rules such as `ROOT .gap,ROOT path.cut{fill:#c2292e}`, a line each.
-    pub fn new(rules: &'a str) -> Attributes<'a> {
+    pub(crate) fn new(rules: &'a str) -> Attributes<'a> {
         let mut found = Vec::new();
         for line in rules.lines() {
             let Some((selectors, body)) = line.strip_suffix('}').and_then(|l| l.split_once('{'))
@@ -51,7 +51,7 @@ impl<'a> Attributes<'a> {
         Attributes { rules: found, known: BTreeMap::new() }
     }
 
-    pub fn of(&mut self, element: &str, classes: &str) -> &str {
+    pub(crate) fn of(&mut self, element: &str, classes: &str) -> &str {
         let rules = &self.rules;
         let key = format!("{element} {classes}");
         self.known.entry(key).or_insert_with(|| attributes(rules, element, classes))

@@ -19,12 +19,12 @@ type Sizes = [(u32, u32); 3];
 const PAGE: Sizes = [(902, 260), (368, 240), (626, 153)];
 const EXTREMES: Sizes = [(1450, 420), (260, 300), (570, 250)];
 
-pub fn number(tag: &str, attribute: &str) -> f64 {
+pub(crate) fn number(tag: &str, attribute: &str) -> f64 {
     values(tag, attribute)[0].parse().unwrap()
 }
 
 /// Each text with its whole square, which Chinese fills, and its size.
-pub fn labels(svg: &str) -> Vec<(String, Rect, f64)> {
+pub(crate) fn labels(svg: &str) -> Vec<(String, Rect, f64)> {
     let label = |element: &str| {
         let (tag, text) = element.split_once("</text>").unwrap().0.split_once('>').unwrap();
         let text = text.replace("&lt;", "<").replace("&gt;", ">").replace("&#39;", "'");
@@ -46,7 +46,7 @@ pub fn labels(svg: &str) -> Vec<(String, Rect, f64)> {
 }
 
 /// The rectangles whose classes begin so.
-pub fn boxes(svg: &str, class: &str) -> Vec<Rect> {
+pub(crate) fn boxes(svg: &str, class: &str) -> Vec<Rect> {
     let rect = |tag: &str| {
         let [x, y, width, height] = [" x", " y", " width", " height"].map(|it| number(tag, it));
         Rect { x, y, width, height }
@@ -55,7 +55,7 @@ pub fn boxes(svg: &str, class: &str) -> Vec<Rect> {
     svg.lines().filter(|line| line.starts_with(&start)).map(rect).collect()
 }
 
-pub fn flaws(svg: &str) -> Vec<String> {
+pub(crate) fn flaws(svg: &str) -> Vec<String> {
     let root = svg.lines().next().unwrap();
     let ground =
         Rect { width: number(root, " width"), height: number(root, " height"), ..Rect::default() };

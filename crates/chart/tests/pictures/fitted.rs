@@ -10,7 +10,7 @@ use highwater_sim::Run;
 use highwater_testing::examples;
 
 /// A run as the page draws it.
-pub struct Fitted {
+pub(crate) struct Fitted {
     run: Run,
     account: Account,
     cache: Cache,
@@ -18,7 +18,7 @@ pub struct Fitted {
 }
 
 impl Fitted {
-    pub fn new(script: &str) -> Fitted {
+    pub(crate) fn new(script: &str) -> Fitted {
         let run = run(script);
         let account = Account::of(&run);
         let options =
@@ -27,11 +27,11 @@ impl Fitted {
     }
 
     /// With its fast script, if it has one.
-    pub fn preset(id: &str) -> Fitted {
+    pub(crate) fn preset(id: &str) -> Fitted {
         Fitted::new(fast(id))
     }
 
-    pub fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Chart, Overlay) {
+    pub(crate) fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Chart, Overlay) {
         (self.options.width, self.options.height_wanted) = (size.0, Some(size.1));
         let extras = Extras { has_clock: true, fits: true, is_whole: true, ghost, wall: None };
         Chart::with_overlay((&self.run, &self.account), &self.options, &mut self.cache, extras)
@@ -39,16 +39,16 @@ impl Fitted {
 }
 
 /// One of the scripts in `hard-cases.txt`.
-pub fn hard_case(name: &str) -> &'static str {
+pub(crate) fn hard_case(name: &str) -> &'static str {
     hard_cases().find(|it| it.0 == name).expect("there is such a case").1
 }
 
-pub fn hard_cases() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(crate) fn hard_cases() -> impl Iterator<Item = (&'static str, &'static str)> {
     include_str!("hard-cases.txt").split("== ").filter_map(|case| case.split_once('\n'))
 }
 
 /// An example's script, at a high rate if it ever had one.
-pub fn fast(id: &str) -> &'static str {
+pub(crate) fn fast(id: &str) -> &'static str {
     examples::earlier(id).unwrap_or_else(|| presets::find(id).expect(id).script())
 }
 

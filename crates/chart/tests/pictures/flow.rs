@@ -6,7 +6,7 @@ use highwater_protocol::{Micros, PartitionId, Time};
 use highwater_sim::Run;
 use highwater_words::count;
 
-pub const LOSS: &str = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=200ms\n\
+pub(crate) const LOSS: &str = "brokers 1..3\nlink broker 1 <-> brokers 2..3 latency=200ms\n\
     topic orders replicas=[1,2,3]\nproducer web acks=1 rate=50/s\nat 4s crash broker 1\nrun 20s";
 const CALM: &str = "topic orders replicas=[1,2,3]\nproducer web acks=all rate=10/s\n\
     consumer audit\n";
@@ -14,7 +14,7 @@ const FIRST: PartitionId = PartitionId(0);
 const SECOND: u64 = 1_000_000;
 const SIZES: [(u32, u32); 3] = [(358, 380), (630, 232), (1040, 500)];
 
-pub fn flow(run: &Run, lang: Lang) -> ClusterPicture {
+pub(crate) fn flow(run: &Run, lang: Lang) -> ClusterPicture {
     ClusterPicture::new(run, &run.ledger(), FIRST, lang).expect("the script has a topic")
 }
 
@@ -23,7 +23,7 @@ fn picture(run: &Run, millis: u64) -> String {
 }
 
 /// The values of an attribute, wherever it stands.
-pub fn values<'a>(svg: &'a str, attribute: &str) -> Vec<&'a str> {
+pub(crate) fn values<'a>(svg: &'a str, attribute: &str) -> Vec<&'a str> {
     let starts = svg.match_indices(attribute).map(|(at, _)| &svg[at + attribute.len()..]);
     starts.filter_map(|rest| rest.strip_prefix("=\"")?.split('"').next()).collect()
 }

@@ -9,10 +9,10 @@ use highwater_sim::Run;
 use highwater_sim::ledger::harms::Kind;
 
 /// On a laptop, on a phone, in a frame, and the least that there is.
-pub const SIZES: [(u32, u32); 4] = [(918, 340), (366, 260), (564, 120), (260, 104)];
+pub(crate) const SIZES: [(u32, u32); 4] = [(918, 340), (366, 260), (564, 120), (260, 104)];
 
 /// The charts as the page asks for them on arrival.
-pub fn on_arrival(
+pub(crate) fn on_arrival(
     (run, account): (&Run, &Account),
     (width, height): (u32, u32),
     language: Lang,
@@ -38,7 +38,7 @@ fn label(item: &Item) -> Option<(&str, Rect, Class)> {
     Some((text, Rect { x, y: y - height * 0.85, width, height }, item.class))
 }
 
-pub fn flaws_of_texts(picture: &Chart) -> Vec<String> {
+pub(crate) fn flaws_of_texts(picture: &Chart) -> Vec<String> {
     let labels: Vec<_> = picture.items.iter().filter_map(label).collect();
     let ground = Rect { width: picture.width, height: picture.height, ..Rect::default() };
     let mut flaws = Vec::new();
@@ -69,23 +69,23 @@ pub fn flaws_of_texts(picture: &Chart) -> Vec<String> {
     flaws
 }
 
-pub fn said(picture: &Chart, classes: &[Class]) -> Vec<String> {
+pub(crate) fn said(picture: &Chart, classes: &[Class]) -> Vec<String> {
     let labels = picture.items.iter().filter_map(label).filter(|it| classes.contains(&it.2));
     labels.map(|it| it.0.to_owned()).collect()
 }
 
 /// The labels of the verdict's harm.
-pub fn harms(picture: &Chart) -> Vec<String> {
+pub(crate) fn harms(picture: &Chart) -> Vec<String> {
     said(picture, &[Class::LostLabel, Class::HarmLabel, Class::RepeatedLabel])
 }
 
-pub fn figures(text: &str) -> Vec<&str> {
+pub(crate) fn figures(text: &str) -> Vec<&str> {
     let parts = text.split(|c: char| !c.is_ascii_alphanumeric() && !".,".contains(c));
     let parts = parts.map(|it| it.trim_end_matches(['.', ',']));
     parts.filter(|it| it.starts_with(|c: char| c.is_ascii_digit())).collect()
 }
 
-pub fn flaws_of(run: &Run) -> Vec<String> {
+pub(crate) fn flaws_of(run: &Run) -> Vec<String> {
     let ledger = run.ledger();
     let (account, mut cache, mut all) = (Account::new(run, &ledger), Cache::default(), Vec::new());
     let verdict = Assessment::of(run, &ledger);

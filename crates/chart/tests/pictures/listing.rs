@@ -10,7 +10,7 @@ const COLUMNS: usize = 140;
 
 /// What the picture says, then a paragraph for each class and broker: where its shapes are, and
 /// their words. The last line has the checksum of `svg`, so that no change passes unnoticed.
-pub fn of(picture: &Chart, svg: &str) -> String {
+pub(crate) fn of(picture: &Chart, svg: &str) -> String {
     let mut lines = vec![format!("{} x {}", Num(picture.width), Num(picture.height))];
     lines.push(picture.title.clone());
     lines.extend(wrapped(picture.description.split_inclusive(' '), ""));

@@ -10,7 +10,7 @@ a finding that the baseline lacks; 2 a file can't be read, or the files leave th
 
 #[derive(Args, Debug)]
 #[command(after_help = ABOUT)]
-pub struct Drill {
+pub(crate) struct Drill {
     /// A script, the files of a setup, or folders with any number of setups (see docs/import.md)
     #[arg(required = true, value_name = "FILE|DIR")]
     pub files: Vec<String>,
@@ -44,7 +44,7 @@ pub struct Drill {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-pub enum DrillFormat {
+pub(crate) enum DrillFormat {
     /// Text for people
     Text,
     /// Everything, for programs and for --baseline
@@ -57,7 +57,7 @@ pub enum DrillFormat {
 
 impl Drill {
     /// The format that `--format` or `--json` asks for.
-    pub fn format(&self) -> DrillFormat {
+    pub(crate) fn format(&self) -> DrillFormat {
         if self.json { DrillFormat::Json } else { self.format }
     }
 }

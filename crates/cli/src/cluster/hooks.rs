@@ -5,7 +5,7 @@ use highwater_live::{Hooks, Script};
 
 #[derive(clap::Args, Debug)]
 #[group(id = "hooks")]
-pub struct Arguments {
+pub(crate) struct Arguments {
     /// A shell command that kills a service that signals don't reach, such as `docker kill app`
     #[arg(long, value_name = "COMMAND", requires = "command")]
     kill: Option<String>,
@@ -18,7 +18,7 @@ pub struct Arguments {
 }
 
 impl Arguments {
-    pub fn read(&self, script: &Script) -> Result<Hooks, Failure> {
+    pub(crate) fn read(&self, script: &Script) -> Result<Hooks, Failure> {
         let break_and_mend = self.take_down.clone().zip(self.mend.clone()).map(Into::into);
         if break_and_mend.is_none() && script.breaks_dependency() {
             return Err(lacks_commands(&script.source.name));
@@ -27,7 +27,7 @@ impl Arguments {
     }
 }
 
-pub fn lacks_commands(scenario: &str) -> Failure {
+pub(crate) fn lacks_commands(scenario: &str) -> Failure {
     let help = "add them, as in: --break 'docker stop db' --mend 'docker start db'";
     Failure::new(format!("{scenario} needs commands that break and mend the dependency"), help)
 }

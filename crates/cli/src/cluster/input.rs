@@ -20,7 +20,7 @@ use std::path::Path;
 const HEALTHY: &str = "brokers 1..3\ncluster default.replication.factor=3 min.insync.replicas=2 \
     group.initial.rebalance.delay.ms=0 replica.fetch.wait.max.ms=50ms\n";
 
-pub struct Input {
+pub(crate) struct Input {
     pub script: Script,
     /// How many of its lines the user wrote. The setup's follow.
     pub own_lines: u32,
@@ -33,7 +33,11 @@ pub struct Input {
 }
 
 /// Prints the files' warnings. `wanted` names one of several setups.
-pub fn read(arguments: &[String], wanted: Option<&str>, lang: Lang) -> Result<Input, Failure> {
+pub(crate) fn read(
+    arguments: &[String],
+    wanted: Option<&str>,
+    lang: Lang,
+) -> Result<Input, Failure> {
     let (mut scripts, mut others) = (Vec::new(), Vec::new());
     for argument in arguments.iter().map(String::as_str) {
         let is_folder = argument != "-" && Path::new(argument).is_dir();
@@ -73,7 +77,7 @@ pub fn read(arguments: &[String], wanted: Option<&str>, lang: Lang) -> Result<In
 }
 
 /// Prints the script's warnings.
-pub fn compile(source: Source) -> Result<Input, Failure> {
+pub(crate) fn compile(source: Source) -> Result<Input, Failure> {
     let plan = run::plan_of(compile_live(&source.text), &source)?;
     Ok(of_script(source, plan))
 }

@@ -9,7 +9,7 @@ use highwater_scenario::Diagnostic;
 use std::io;
 
 /// Prints between the lines of the program.
-pub struct Stderr;
+pub(crate) struct Stderr;
 
 impl Printer for Stderr {
     fn tell(&self, sentence: &str) {
@@ -27,7 +27,7 @@ impl Printer for Stderr {
     }
 }
 
-pub fn verdict(lines: &[String]) {
+pub(crate) fn verdict(lines: &[String]) {
     let (answer, others) = lines.split_first().expect("a verdict has an answer");
     let others: String = others.iter().map(|line| format!("  {line}\n")).collect();
     terminal::complain(&format!("\n{}\n{others}", Paint::of_stderr().bold(answer)));

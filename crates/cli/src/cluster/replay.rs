@@ -12,7 +12,7 @@ use std::path::Path;
 use std::sync::Arc;
 use std::{fs, panic, process};
 
-pub fn run(path: &Path, results: &Results, lang: Lang) -> Answer {
+pub(crate) fn run(path: &Path, results: &Results, lang: Lang) -> Answer {
     let (name, journal) = (terminal::name(path), Arc::new(read(path)?));
     let usual = panic::take_hook();
     if journal.writer != VERSION {

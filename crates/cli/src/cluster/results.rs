@@ -10,7 +10,7 @@ use std::env;
 use std::io::{self, Write};
 use std::path::Path;
 
-pub struct Results<'a> {
+pub(crate) struct Results<'a> {
     report: Option<&'a Path>,
     journal: Option<&'a Path>,
 }
@@ -18,7 +18,7 @@ pub struct Results<'a> {
 impl Results<'_> {
     /// Empties the files. One that can't be written is known before the run, and a run that is
     /// killed doesn't leave the last one's result.
-    pub fn prepare(options: &Arguments) -> Result<Results<'_>, Failure> {
+    pub(crate) fn prepare(options: &Arguments) -> Result<Results<'_>, Failure> {
         let (report, journal) = (options.report.as_deref(), options.journal.as_deref());
         let inputs = options.files.iter().map(Path::new).chain(options.replay.as_deref());
         let inputs = Vec::from_iter(inputs.chain(options.command.iter().take(1).map(Path::new)));
@@ -34,7 +34,7 @@ impl Results<'_> {
     }
 
     /// Writes everything about a run that has ended.
-    pub fn write(
+    pub(crate) fn write(
         &self,
         report: &ProgramReport,
         name: &str,
@@ -61,7 +61,7 @@ impl Results<'_> {
 }
 
 /// Empties the results that a call of `cluster` or `test` names, although it can't be parsed.
-pub fn clear_after_wrong_usage() {
+pub(crate) fn clear_after_wrong_usage() {
     let words = env::args_os()
         .skip_while(|word| word != "cluster" && word != "test")
         .take_while(|word| word != "--");
@@ -82,7 +82,11 @@ pub fn clear_after_wrong_usage() {
     }
 }
 
-pub fn clear(path: &Path, inputs: &[&Path], is_ours: fn(&str) -> bool) -> Result<(), Failure> {
+pub(crate) fn clear(
+    path: &Path,
+    inputs: &[&Path],
+    is_ours: fn(&str) -> bool,
+) -> Result<(), Failure> {
     if inputs.iter().any(|input| *input == path || is_same(input, path)) {
         let message = format!("can't write {}: it is an input of this run", terminal::name(path));
         return Err(Failure::new(message, "choose another name"));
@@ -95,15 +99,15 @@ fn is_same(one: &Path, other: &Path) -> bool {
     one.is_file() && other.is_file() && same_file::is_same_file(one, other).unwrap_or(false)
 }
 
-pub fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), Failure> {
+pub(crate) fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Result<(), Failure> {
     files::output(path, text, is_ours).map_err(|error| error.about(path))
 }
 
-pub fn is_junit(path: &Path) -> bool {
+pub(crate) fn is_junit(path: &Path) -> bool {
     path.extension().is_some_and(|it| it.eq_ignore_ascii_case("xml"))
 }
 
-pub fn is_report(start: &str) -> bool {
+pub(crate) fn is_report(start: &str) -> bool {
     let start: String = start.split_whitespace().take(8).collect();
     start.starts_with(r#"{"format":1,"passed":"#)
         || start.contains(r#"<testsuitesname="highwater""#)

@@ -17,7 +17,7 @@ const FORMAT: &str = "write lines such as `key: {long}` or `header: type=order`,
 
 /// A name in a `script` is looked up beside that file first. The script may be a stranger's, so it
 /// can only name files in its own folder or in the current one.
-pub fn read(name: &str, script: Option<&str>) -> Result<Sample, Failure> {
+pub(crate) fn read(name: &str, script: Option<&str>) -> Result<Sample, Failure> {
     let beside = script.and_then(|script| Some(Path::new(script).parent()?.join(name)));
     let path = beside.filter(|path| path.exists()).unwrap_or_else(|| name.into());
     if let Some(script) = script.filter(|_| path.exists()) {

@@ -13,7 +13,7 @@ use highwater_scenario::{Plan, parse};
 use highwater_words::{Lang, texts};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub struct Chosen {
+pub(crate) struct Chosen {
     pub name: String,
     /// Without clients, and without the topics that those would create.
     setup: Setup,
@@ -23,7 +23,7 @@ pub struct Chosen {
 impl Chosen {
     /// Of several setups in named files, the first one runs, as in other commands. In a folder,
     /// their order says nothing.
-    pub fn among(
+    pub(crate) fn among(
         mut setups: Vec<(String, Setup)>,
         wanted: Option<&str>,
         is_folder: bool,
@@ -54,7 +54,7 @@ impl Chosen {
     }
 
     /// Adds a caveat if Compose would take values from the shell.
-    pub fn note_shell_variables(&mut self, inputs: &[Input], lang: Lang) {
+    pub(crate) fn note_shell_variables(&mut self, inputs: &[Input], lang: Lang) {
         let is_compose = |input: &&Input| {
             let mut files = self.setup.files.iter();
             files.any(|file| file.name == input.name && file.format == Some(Format::Compose))
@@ -68,7 +68,7 @@ impl Chosen {
     }
 
     /// Leaves out the settings and topics that a script has too. Fails if that names other brokers.
-    pub fn yield_to(&mut self, script: &Source) -> Result<(), Failure> {
+    pub(crate) fn yield_to(&mut self, script: &Source) -> Result<(), Failure> {
         let Setup { nodes, cluster, topics, .. } = &mut self.setup;
         let brokers = nodes.iter().filter(|node| node.roles.value != Roles::Controller);
         let brokers = Vec::from_iter(brokers.map(|node| node.id.value));
@@ -111,7 +111,7 @@ impl Chosen {
 
     /// Its lines of script. Notes that the cluster may not be that of the files become caveats, and
     /// the others are printed.
-    pub fn script(&mut self, lang: Lang) -> String {
+    pub(crate) fn script(&mut self, lang: Lang) -> String {
         let setup = &self.setup;
         let script = highwater_import::script(setup, highwater_import::Failure::None, lang);
         let is_applications = |place: Place| {
@@ -136,7 +136,7 @@ impl Chosen {
     }
 
     /// Whether the plan lacks partitions that the setup has.
-    pub fn is_reduced(&self, plan: &Plan) -> bool {
+    pub(crate) fn is_reduced(&self, plan: &Plan) -> bool {
         self.setup.topics.iter().filter(|topic| !topic.is_internal()).any(|topic| {
             let planned = plan.schedule.topics.iter().find(|it| it.name == topic.name);
             planned.is_none_or(|it| u32::from(it.partitions) < topic.partition_count.value)
@@ -144,7 +144,7 @@ impl Chosen {
     }
 
     /// For each broker, the port at which a program on the host most likely expects it.
-    pub fn ports(&mut self, lang: Lang) -> BTreeMap<NodeId, u16> {
+    pub(crate) fn ports(&mut self, lang: Lang) -> BTreeMap<NodeId, u16> {
         let (mut ports, mut is_secured) = (BTreeMap::<NodeId, u16>::new(), false);
         for node in self.setup.nodes.iter_mut().filter(|it| it.roles.value != Roles::Controller) {
             let listeners = node.settings.listeners();

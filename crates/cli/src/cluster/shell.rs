@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 const USUAL: [&str; 4] = ["HOME", "PATH", "PWD", "USER"];
 
 /// The variables that a Compose file refers to, and that this process has.
-pub fn variables_set_for(compose: &str) -> BTreeSet<&str> {
+pub(crate) fn variables_set_for(compose: &str) -> BTreeSet<&str> {
     let lines = compose.lines().filter(|line| !line.trim_start().starts_with('#'));
     // `$$` leaves the variable to the container.
     let parts = lines.flat_map(|line| line.split("$$"));

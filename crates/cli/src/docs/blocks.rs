@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::path::Path;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Markup {
+pub(crate) enum Markup {
     #[default]
     Markdown,
     /// Markdown in which indentation means nothing.
@@ -16,7 +16,7 @@ pub enum Markup {
 
 /// Why a line that looks like the start of a script is none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Skipped {
+pub(crate) enum Skipped {
     /// It is part of an indented block, which Markdown shows as it is.
     Indented,
     /// It has characters that only look like those of a fence.
@@ -29,7 +29,7 @@ pub enum Skipped {
 
 /// A script in a document. Lines are counted from 0.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Block<'a> {
+pub(crate) struct Block<'a> {
     /// The lines that open the block, in one: its language, a name and the like.
     head: String,
     /// The line that names its language, or one above it.
@@ -57,7 +57,7 @@ const ELEMENT: &str = "hw <pre>";
 
 impl Markup {
     /// The markup of a document, by its name.
-    pub fn of(path: &Path) -> Option<Markup> {
+    pub(crate) fn of(path: &Path) -> Option<Markup> {
         match path.extension()?.to_ascii_lowercase().to_str()? {
             "md" | "markdown" => Some(Markup::Markdown),
             "mdx" => Some(Markup::Mdx),
@@ -68,7 +68,7 @@ impl Markup {
     }
 
     /// Every script that begins in these lines, found by looking at each line.
-    pub fn scan<'a>(self, lines: &'a [&'a str], range: Range<usize>) -> Vec<Block<'a>> {
+    pub(crate) fn scan<'a>(self, lines: &'a [&'a str], range: Range<usize>) -> Vec<Block<'a>> {
         let mut blocks = Vec::new();
         let (within, mut at) = (&lines[..range.end], range.start);
         while at < range.end {
@@ -85,7 +85,7 @@ impl Markup {
     }
 
     /// An image as this markup has it, which begins with a line of its own.
-    pub fn image(self, file: &str, words: &str) -> String {
+    pub(crate) fn image(self, file: &str, words: &str) -> String {
         match self {
             Markup::Markdown | Markup::Mdx => format!("![{}]({file})", words.replace('_', "\\_")),
             Markup::ReStructuredText => format!(".. image:: {file}\n   :alt: {words}"),
@@ -95,7 +95,7 @@ impl Markup {
 
     /// An image in the form whose figure waits for a click. `None` if it has that form already, or
     /// one that somebody has to change by hand.
-    pub fn waiting(self, image: &str) -> Option<String> {
+    pub(crate) fn waiting(self, image: &str) -> Option<String> {
         if image.contains(WAITS) {
             return None;
         }
@@ -119,27 +119,27 @@ impl Markup {
 
 impl<'a> Block<'a> {
     /// The block of a fence that takes these lines. The last one may close it.
-    pub fn fenced(lines: &'a [&'a str], range: Range<usize>, info: &str) -> Block<'a> {
+    pub(crate) fn fenced(lines: &'a [&'a str], range: Range<usize>, info: &str) -> Block<'a> {
         let (opens, end) = (range.start, range.end.min(lines.len()));
         let is_closed = end > opens + 1 && closes(lines[end - 1], fence_of(lines[opens]));
         let (head, last) = (info.replace(is_invisible, ""), end - usize::from(is_closed));
         Block { head, opens, first: opens + 1, last, end, address: None, lines }
     }
 
-    pub fn is_script(&self) -> bool {
+    pub(crate) fn is_script(&self) -> bool {
         // A lesson's goal has only `expect` lines, and its solution only what is added.
         let is_of_lesson = ["hw goal", "hw solution"].contains(&self.head.trim());
         !is_of_lesson && self.language().is_some_and(|language| language.eq_ignore_ascii_case("hw"))
     }
 
     /// Whether it is HTML in a `<high-water>`, where no image in Markdown can be added.
-    pub fn is_in_element(&self) -> bool {
+    pub(crate) fn is_in_element(&self) -> bool {
         self.head == ELEMENT
     }
 
     /// Whether a fence has more after its language than settings such as `title="…"`. MkDocs takes
     /// further words only in braces.
-    pub fn has_bare_words(&self) -> bool {
+    pub(crate) fn has_bare_words(&self) -> bool {
         let second = self.head.split_whitespace().nth(1);
         !self.is_in_element()
             && !self.head.contains('{')
@@ -147,14 +147,14 @@ impl<'a> Block<'a> {
     }
 
     /// Whether it is a directive of MyST with Markdown in it, such as `{note}`.
-    pub fn is_container(&self) -> bool {
+    pub(crate) fn is_container(&self) -> bool {
         let name = self.head.strip_prefix('{').and_then(|rest| rest.split_once('}'));
         let is_word = |name: &str| name.chars().all(|c| c.is_ascii_alphabetic() || c == '-');
         name.is_some_and(|(name, _)| is_word(name) && !KINDS.contains(&name)) && !self.is_script()
     }
 
     /// The fence that would close it, if the document ends without one.
-    pub fn missing_fence(&self) -> Option<&'a str> {
+    pub(crate) fn missing_fence(&self) -> Option<&'a str> {
         let fence = fence_of(self.lines[self.opens]);
         (self.last == self.end && fence.len() >= 3).then_some(fence)
     }
@@ -170,24 +170,24 @@ impl<'a> Block<'a> {
     }
 
     /// The name of the script, as in ```` ```hw orders.hw ````.
-    pub fn name(&self) -> Option<&str> {
+    pub(crate) fn name(&self) -> Option<&str> {
         self.words().find_map(|word| word.strip_suffix(".hw").filter(|name| !name.is_empty()))
     }
 
     /// Whether the document shows a script that doesn't hold.
-    pub fn fails(&self) -> bool {
+    pub(crate) fn fails(&self) -> bool {
         let is_mark =
             |line: &str| line.trim().strip_prefix('#').is_some_and(|it| it.trim() == "fails");
         self.words().any(|word| word == "fails") || self.script().lines().any(is_mark)
     }
 
     /// The line on which the script begins, from 1.
-    pub fn line(&self) -> usize {
+    pub(crate) fn line(&self) -> usize {
         self.first + 1
     }
 
     /// The script, with its columns as in the document.
-    pub fn script(&self) -> String {
+    pub(crate) fn script(&self) -> String {
         let lines = self.lines[self.first..self.last].iter().map(|line| {
             let inner = bare(line);
             " ".repeat(line.chars().count() - inner.chars().count()) + inner + "\n"
@@ -201,12 +201,12 @@ impl<'a> Block<'a> {
     }
 
     /// The line of the empty `<high-water>` that gives its figure options, if there is one.
-    pub fn element_line(&self) -> Option<usize> {
+    pub(crate) fn element_line(&self) -> Option<usize> {
         self.next_line(self.end).filter(|line| is_empty_element(self.lines[*line]))
     }
 
     /// The line on which its `<high-water` begins, around it or below it, and the text from there.
-    pub fn element(&self) -> Option<(usize, String)> {
+    pub(crate) fn element(&self) -> Option<(usize, String)> {
         let begins = |line: &usize| {
             bare(self.lines[*line]).trim_start_matches("<div>").starts_with("<high-water")
         };
@@ -225,28 +225,28 @@ impl<'a> Block<'a> {
     }
 
     /// The line after the block and its element.
-    pub fn after(&self) -> usize {
+    pub(crate) fn after(&self) -> usize {
         self.element_line().map_or(self.end, |line| line + 1)
     }
 
     /// The first line from there that isn't empty: that of its image, if it has one.
-    pub fn image_line(&self) -> Option<usize> {
+    pub(crate) fn image_line(&self) -> Option<usize> {
         self.next_line(self.after())
     }
 
     /// The lines from there up to an empty one.
-    pub fn image(&self) -> impl Iterator<Item = &'a str> {
+    pub(crate) fn image(&self) -> impl Iterator<Item = &'a str> {
         let after = self.lines[self.image_line().unwrap_or(self.lines.len())..].iter();
         after.map(|line| bare(line)).take_while(|line| !line.trim().is_empty())
     }
 
     /// Whether the image that follows the block is described by this sentence.
-    pub fn is_described_by(&self, sentence: &str) -> bool {
+    pub(crate) fn is_described_by(&self, sentence: &str) -> bool {
         self.image().any(|line| line.replace("\\_", "_").contains(sentence))
     }
 
     /// The SVG file in the image that follows the block, as an address relative to the document.
-    pub fn picture(&self) -> Option<String> {
+    pub(crate) fn picture(&self) -> Option<String> {
         let image = self.image().next()?;
         if !IMAGES.iter().any(|start| image.starts_with(start)) {
             return None;
@@ -262,7 +262,7 @@ impl<'a> Block<'a> {
     }
 
     /// What goes before a line that continues the block's list item or quotation.
-    pub fn indent(&self) -> String {
+    pub(crate) fn indent(&self) -> String {
         let line = self.lines[self.opens];
         let rest = if fence_of(line).len() >= 3 { from_fence(line) } else { bare(line) };
         let keep = |c: char| if c == '>' || c == '\t' { c } else { ' ' };
@@ -271,7 +271,7 @@ impl<'a> Block<'a> {
 }
 
 /// Whether a line is a `<high-water>` with nothing in it.
-pub fn is_empty_element(line: &str) -> bool {
+pub(crate) fn is_empty_element(line: &str) -> bool {
     let line = bare(line).trim_end();
     let tag = line.strip_suffix("></high-water>").or_else(|| line.strip_suffix("/>"));
     // The action of a button can have `<->`.
@@ -279,7 +279,7 @@ pub fn is_empty_element(line: &str) -> bool {
 }
 
 /// A line without the indentation of a list and the marks of a quotation.
-pub fn bare(line: &str) -> &str {
+pub(crate) fn bare(line: &str) -> &str {
     line.trim_start_matches([' ', '\t', '>'])
 }
 

@@ -11,7 +11,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Adds every document at `path`, which is one itself or a folder.
-pub fn find(path: &Path, lang: Lang, found: &mut Vec<PathBuf>) -> Answer {
+pub(crate) fn find(path: &Path, lang: Lang, found: &mut Vec<PathBuf>) -> Answer {
     if !path.is_dir() {
         found.push(path.to_owned());
         return Ok(true);
@@ -30,7 +30,7 @@ pub fn find(path: &Path, lang: Lang, found: &mut Vec<PathBuf>) -> Answer {
     for_each(&entries, lang, |entry| find(entry, lang, found))
 }
 
-pub struct Document {
+pub(crate) struct Document {
     pub file: TextFile,
     markup: Markup,
     /// The file's text with `\n` for a lone `\r`, so each byte has the offset that it has there.
@@ -38,7 +38,7 @@ pub struct Document {
 }
 
 impl Document {
-    pub fn read(path: &Path, lang: Lang) -> Result<Document, Failure> {
+    pub(crate) fn read(path: &Path, lang: Lang) -> Result<Document, Failure> {
         let name = terminal::name(path);
         let Some(markup) = Markup::of(path) else {
             fs::metadata(path).map_err(|error| format!("can't read {name}: {error}"))?;
@@ -52,12 +52,15 @@ impl Document {
         Ok(Document { file, markup, text })
     }
 
-    pub fn lines(&self) -> Vec<&str> {
+    pub(crate) fn lines(&self) -> Vec<&str> {
         self.text.lines().collect()
     }
 
     /// Its scripts, and the lines that look like the start of one but aren't.
-    pub fn blocks<'a>(&self, lines: &'a [&'a str]) -> (Vec<Block<'a>>, Vec<(usize, Skipped)>) {
+    pub(crate) fn blocks<'a>(
+        &self,
+        lines: &'a [&'a str],
+    ) -> (Vec<Block<'a>>, Vec<(usize, Skipped)>) {
         match self.markup {
             Markup::Markdown | Markup::Mdx => {
                 let (blocks, mut skipped) = markdown::blocks(&self.text, lines, self.markup);
@@ -71,7 +74,7 @@ impl Document {
     }
 
     /// A copy of its lines, to be changed.
-    pub fn draft(&self) -> Draft {
+    pub(crate) fn draft(&self) -> Draft {
         let mut rest = self.file.text.raw();
         let mut lines = Vec::new();
         for line in self.text.split_inclusive('\n') {
@@ -83,7 +86,7 @@ impl Document {
     }
 
     /// Writes the file, if the draft differs from it.
-    pub fn save(&self, draft: &Draft) -> Result<(), Failure> {
+    pub(crate) fn save(&self, draft: &Draft) -> Result<(), Failure> {
         let text = draft.text();
         if text != self.file.text.raw() {
             self.file.replace_raw(&text).map_err(|error| error.about(&self.file.path))?;

@@ -3,23 +3,23 @@
 use super::blocks::{Block, Markup};
 use std::path::Path;
 
-pub struct Draft {
+pub(crate) struct Draft {
     markup: Markup,
     /// Each line with its end. New lines join the one before them, so blocks keep their numbers.
     lines: Vec<String>,
 }
 
 impl Draft {
-    pub fn new(markup: Markup, lines: Vec<String>) -> Draft {
+    pub(crate) fn new(markup: Markup, lines: Vec<String>) -> Draft {
         Draft { markup, lines }
     }
 
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         self.lines.concat()
     }
 
     /// Adds an image with its description below a block. With `waits`, its figure needs a click.
-    pub fn add_image(&mut self, block: &Block, file: &Path, description: &str, waits: bool) {
+    pub(crate) fn add_image(&mut self, block: &Block, file: &Path, description: &str, waits: bool) {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         let mut image = self.markup.image(&name, description);
         if waits && block.element_line().is_some() {
@@ -32,7 +32,7 @@ impl Draft {
 
     /// Makes a block's figure wait for a click. That rewrites its element, or its image's first
     /// line. `None` if nothing has changed.
-    pub fn make_wait(&mut self, block: &Block) -> Option<()> {
+    pub(crate) fn make_wait(&mut self, block: &Block) -> Option<()> {
         if let Some(line) = block.element_line() {
             let line = Some(&mut self.lines[line]).filter(|it| !it.contains("loading="))?;
             *line = line.replacen("<high-water", "<high-water loading=\"click\"", 1);

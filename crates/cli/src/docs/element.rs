@@ -22,9 +22,9 @@ const PREFIXES: [&str; 8] = ["aria-", "data-", "on", "xml", "v-", ":", "@", "{"]
 
 /// Names and values. A block without an element has none.
 #[derive(Default)]
-pub struct Element(Vec<(String, String)>);
+pub(crate) struct Element(Vec<(String, String)>);
 
-pub struct Mistake {
+pub(crate) struct Mistake {
     pub what: String,
     pub help: String,
     /// An attribute that resembles none of ours can be meant for another tool.
@@ -33,7 +33,7 @@ pub struct Mistake {
 
 impl Element {
     /// Reads the first `<high-water` in a text, up to its `>`.
-    pub fn new(text: &str) -> Element {
+    pub(crate) fn new(text: &str) -> Element {
         let mut rest = text.split_once("<high-water").unwrap_or_default().1;
         let mut all = Vec::new();
         loop {
@@ -51,20 +51,20 @@ impl Element {
         }
     }
 
-    pub fn get(&self, name: &str) -> Option<&str> {
+    pub(crate) fn get(&self, name: &str) -> Option<&str> {
         self.0.iter().find(|own| own.0 == name).map(|own| &*own.1)
     }
 
-    pub fn has_any(&self, names: &[&str]) -> bool {
+    pub(crate) fn has_any(&self, names: &[&str]) -> bool {
         names.iter().any(|name| self.get(name).is_some())
     }
 
-    pub fn time(&self, name: &str) -> Option<Time> {
+    pub(crate) fn time(&self, name: &str) -> Option<Time> {
         Some(Time(Duration::parse(self.get(name)?)?.micros))
     }
 
     /// Names and words that the element doesn't know.
-    pub fn mistakes(&self, lang: Lang) -> Vec<Mistake> {
+    pub(crate) fn mistakes(&self, lang: Lang) -> Vec<Mistake> {
         let x = texts(lang).docs;
         let is_in = |list: &str, word: &str| list.split(' ').any(|known| known == word);
         let mistake = |what, word: &str, list: &str| match nearest(word, list.split(' ')) {

@@ -15,7 +15,7 @@ use highwater_words::texts;
 
 impl Element {
     /// Whether it has neither chosen parts nor a control.
-    pub fn is_plain(&self) -> bool {
+    pub(crate) fn is_plain(&self) -> bool {
         !self.has_any(&["parts", "button", "slider", "side-by-side", "sandbox"])
     }
 
@@ -30,7 +30,7 @@ impl Element {
     }
 
     /// Refuses the values that the element would ignore.
-    pub fn check(&self, end: Time, lang: Lang) -> Result<(), String> {
+    pub(crate) fn check(&self, end: Time, lang: Lang) -> Result<(), String> {
         let x = texts(lang).page;
         // A plain figure shows the end instead.
         let is_late = |time| time > end && !self.is_plain();
@@ -46,7 +46,7 @@ impl Element {
 
     /// The script that the picture shows. A sandbox's goals are for the reader to reach, so they
     /// are checked here, and then left out.
-    pub fn pictured(&self, text: &str, lang: Lang) -> Result<String, String> {
+    pub(crate) fn pictured(&self, text: &str, lang: Lang) -> Result<String, String> {
         let settings = self.get("sandbox").filter(|_| compile(text).plan.is_some());
         let Some(settings) = settings else { return Ok(text.to_owned()) };
         Sandbox::new(text, settings, self.time("at").unwrap_or(Time::ZERO), lang)?.check()?;
@@ -74,7 +74,7 @@ impl Element {
 
     /// Draws a script with its run, and gives the first sentences of each verdict. Both are in
     /// `language`, and an error is in `lang`.
-    pub fn draw(
+    pub(crate) fn draw(
         &self,
         (text, plan, run): (&str, &Plan, &Run),
         width: u32,

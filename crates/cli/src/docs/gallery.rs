@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 /// What a file holds, compared with a drawing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Found {
+pub(crate) enum Found {
     Missing,
     Same,
     Outdated,
@@ -18,7 +18,7 @@ pub enum Found {
 }
 
 /// Compares a file with a drawing. Line ends don't count: Git changes them on Windows.
-pub fn compare(file: &Path, drawing: &str) -> Found {
+pub(crate) fn compare(file: &Path, drawing: &str) -> Found {
     if !file.exists() {
         return Found::Missing;
     }
@@ -31,18 +31,18 @@ pub fn compare(file: &Path, drawing: &str) -> Found {
 }
 
 /// Whether a file has the charts alone, as `highwater render` draws them.
-pub fn has_charts(file: &Path) -> bool {
+pub(crate) fn has_charts(file: &Path) -> bool {
     file.is_file() && TextFile::read(file).is_ok_and(|it| pictures::is_ours(&it.text.normalized()))
 }
 
 /// The file of an image's address, in which a space is `%20`.
-pub fn beside(document: &Path, address: &str) -> PathBuf {
+pub(crate) fn beside(document: &Path, address: &str) -> PathBuf {
     let literal = document.with_file_name(address);
     let decoded = document.with_file_name(&*percent_decode_str(address).decode_utf8_lossy());
     if literal.exists() { literal } else { decoded }
 }
 
-pub struct Gallery {
+pub(crate) struct Gallery {
     /// The folders in which pictures may be written.
     roots: Vec<PathBuf>,
     /// Files that a document shows.
@@ -55,7 +55,7 @@ pub struct Gallery {
 
 impl Gallery {
     /// `named` are the arguments. A document that is named by itself stands for its folder.
-    pub fn new(named: &[PathBuf]) -> Gallery {
+    pub(crate) fn new(named: &[PathBuf]) -> Gallery {
         let folder =
             |path: &PathBuf| if path.is_dir() { path.clone() } else { path.with_file_name(".") };
         let roots = named.iter().filter_map(|path| files::resolve(&folder(path)).ok()).collect();
@@ -63,26 +63,31 @@ impl Gallery {
         Gallery { roots, reserved: HashSet::new(), claimed, numbers }
     }
 
-    pub fn contains(&self, file: &Path) -> bool {
+    pub(crate) fn contains(&self, file: &Path) -> bool {
         files::resolve(file).is_ok_and(|file| self.roots.iter().any(|root| file.starts_with(root)))
     }
 
     /// Notes the pictures of a document, so that no new picture takes their names.
-    pub fn reserve(&mut self, document: &Document) {
+    pub(crate) fn reserve(&mut self, document: &Document) {
         let lines = document.lines();
         let pictures = document.blocks(&lines).0.into_iter().filter_map(|block| block.picture());
         self.reserved.extend(pictures.map(|it| key(&beside(&document.file.path, &it))));
     }
 
     /// Notes that the script at `place` uses a file. Returns the place of one that did before.
-    pub fn claim(&mut self, file: &Path, place: &str) -> Option<String> {
+    pub(crate) fn claim(&mut self, file: &Path, place: &str) -> Option<String> {
         let first = self.claimed.entry(key(file)).or_insert_with(|| place.to_owned());
         (first != place).then(|| first.clone())
     }
 
     /// A file for a drawing beside the document, named after the script or else the document. A
     /// file that no document shows and that already has this drawing is used again.
-    pub fn new_file(&mut self, document: &Path, script: Option<&str>, drawing: &str) -> PathBuf {
+    pub(crate) fn new_file(
+        &mut self,
+        document: &Path,
+        script: Option<&str>,
+        drawing: &str,
+    ) -> PathBuf {
         let stem = document.file_stem().unwrap_or_default().to_string_lossy();
         // Spaces and brackets would end an address in one markup or another.
         let is_odd = |c: char| !c.is_alphanumeric() && !"-_.".contains(c);

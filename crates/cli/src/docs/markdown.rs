@@ -14,7 +14,7 @@ use std::ops::Range;
 const CONTAINERS: [&str; 7] = ["!!!", "???", "===", ":", "<", "{", "[^"];
 
 /// The scripts of a document, and the lines that look like the start of one but aren't.
-pub fn blocks<'a>(
+pub(crate) fn blocks<'a>(
     text: &str,
     lines: &'a [&'a str],
     markup: Markup,

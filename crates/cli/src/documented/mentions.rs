@@ -6,7 +6,7 @@ const TOOL: &str = "highwater";
 
 /// Each has its words, without the tool's name.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Mention {
+pub(crate) enum Mention {
     /// A call in a block, which a reader can copy.
     Call(Vec<String>),
     /// A command in a sentence, such as `highwater site --single` or `drill --diff`.
@@ -18,7 +18,7 @@ pub enum Mention {
 }
 
 /// `commands` are the names of the tool's commands.
-pub fn in_document(markdown: &str, commands: &[&str]) -> Vec<Mention> {
+pub(crate) fn in_document(markdown: &str, commands: &[&str]) -> Vec<Mention> {
     let mut found = Vec::new();
     let mut block = None;
     for event in Parser::new(markdown) {

@@ -10,7 +10,7 @@ use highwater_words::texts;
 use std::io::{self, Write};
 
 /// `command` is the call that gave the report. `has_patch` says whether `--diff` would edit a file.
-pub fn text(
+pub(crate) fn text(
     report: &DrillReport,
     has_patch: impl FnOnce() -> bool,
     command: &str,
@@ -66,12 +66,12 @@ fn section(heading: String, indent: &str, lines: &[String]) -> Vec<String> {
 }
 
 /// What comes before the findings.
-pub fn lead(report: &DrillReport, lang: Lang) -> Vec<String> {
+pub(crate) fn lead(report: &DrillReport, lang: Lang) -> Vec<String> {
     let development = report.development.then(|| texts(lang).drill.development.to_owned());
     development.into_iter().chain(report.covers.iter().chain(&report.broken).cloned()).collect()
 }
 
-pub fn not_judged(report: &DrillReport, lang: Lang) -> Vec<String> {
+pub(crate) fn not_judged(report: &DrillReport, lang: Lang) -> Vec<String> {
     let unread = Some(report.not_read.len()).filter(|count| *count > 0);
     let unread = unread.map(|count| texts(lang).drill.unread_count(&count.to_string()));
     report.not_judged.iter().cloned().chain(unread).collect()
@@ -85,7 +85,7 @@ fn remarks(report: &DrillReport) -> Vec<String> {
     lines.collect()
 }
 
-pub fn title(report: &DrillReport, finding: &DrillFinding, lang: Lang) -> String {
+pub(crate) fn title(report: &DrillReport, finding: &DrillFinding, lang: Lang) -> String {
     let t = texts(lang).drill;
     let title = match report.setups.len() {
         1 => finding.title.clone(),
@@ -107,13 +107,13 @@ fn change_lines(changes: &[DrillChange]) -> Vec<String> {
     changes.iter().flat_map(|change| lines(&change.message, change.text.as_ref())).collect()
 }
 
-pub fn steps(patch: &Patch) -> Vec<String> {
+pub(crate) fn steps(patch: &Patch) -> Vec<String> {
     patch.steps.iter().flat_map(|(message, text)| lines(message, text.as_ref())).collect()
 }
 
 /// One test for each setup, one for each finding, and an error for each thing that is missing.
 /// Only a new finding fails.
-pub fn suites(report: &DrillReport, name: &str) -> Vec<Suite> {
+pub(crate) fn suites(report: &DrillReport, name: &str) -> Vec<Suite> {
     let summary =
         [&report.covers[..], &report.outcomes, &report.restart.sentences, &report.warnings]
             .concat();

@@ -7,7 +7,7 @@ use highwater_scenario::Lang;
 use highwater_words::texts;
 use std::io::{self, Write};
 
-pub fn write(
+pub(crate) fn write(
     report: &DrillReport,
     patch: &Patch,
     lang: Lang,

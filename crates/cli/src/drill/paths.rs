@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 /// Makes the names relative to the working folder, or else to the folder in which to apply the
 /// patch. Returns the hints that the reader needs to apply it.
-pub fn make_relative(patch: &mut Patch, arguments: &[String], lang: Lang) -> Vec<String> {
+pub(crate) fn make_relative(patch: &mut Patch, arguments: &[String], lang: Lang) -> Vec<String> {
     let real = |name: &str| fs::canonicalize(name).ok();
     let files: Vec<PathBuf> = patch.files.iter().filter_map(|(name, ..)| real(name)).collect();
     let has_all = |folder: &Path| folder.is_dir() && files.iter().all(|it| it.starts_with(folder));

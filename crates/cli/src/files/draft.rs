@@ -16,7 +16,7 @@ const PREFIX: &str = ".highwater-draft-";
 static CLEARED: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
 
 /// A hidden file beside `path` with its new contents, safely on disk.
-pub fn hidden(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
+pub(crate) fn hidden(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
     let folder = path.parent().unwrap_or(path);
     if CLEARED.lock().is_ok_and(|mut all| all.insert(folder.to_owned())) {
         // If the folder is missing, this says so. tempfile's own error would name the draft.
@@ -34,7 +34,7 @@ pub fn hidden(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
 
 /// The same in plain sight, for a file that is overwritten in place. If the tool is killed
 /// meanwhile, this can be the only whole copy, so no later call removes it.
-pub fn visible(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
+pub(crate) fn visible(path: &Path, bytes: &[u8]) -> io::Result<NamedTempFile> {
     beside(path, "highwater-unsaved-", bytes)
 }
 

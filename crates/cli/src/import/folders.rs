@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 const LISTED_MAX: usize = 12;
 
 #[derive(Default)]
-pub struct Gathered {
+pub(crate) struct Gathered {
     files: Vec<Text>,
     /// Their real paths, since a file can have several names.
     seen: BTreeSet<PathBuf>,
@@ -29,7 +29,7 @@ pub struct Gathered {
 
 impl Gathered {
     /// `plan` is a file that the caller adds itself.
-    pub fn of(
+    pub(crate) fn of(
         arguments: &[String],
         plan: Option<&str>,
         excluded: &Gitignore,
@@ -58,7 +58,10 @@ impl Gathered {
 
     /// The same for arguments that were first tried as scripts. A pipe can't be read again, so its
     /// text comes from that try.
-    pub fn after(tried: &[(&str, &Result<source::Source, Failure>)], lang: Lang) -> Gathered {
+    pub(crate) fn after(
+        tried: &[(&str, &Result<source::Source, Failure>)],
+        lang: Lang,
+    ) -> Gathered {
         let (mut paths, mut pipes) = (Vec::new(), Vec::new());
         for (argument, written) in tried {
             match written {
@@ -73,7 +76,7 @@ impl Gathered {
         all
     }
 
-    pub fn add(&mut self, file: Result<Text, Failure>, source: Source) {
+    pub(crate) fn add(&mut self, file: Result<Text, Failure>, source: Source) {
         self.has_failed |= file.as_ref().inspect_err(|failure| failure.report()).is_err();
         self.sources.extend(file.is_ok().then_some(source));
         self.files.extend(file);
@@ -122,7 +125,7 @@ impl Gathered {
         }
     }
 
-    pub fn inputs(&self) -> Vec<Input<'_>> {
+    pub(crate) fn inputs(&self) -> Vec<Input<'_>> {
         self.files.iter().map(Text::input).collect()
     }
 }
@@ -132,7 +135,7 @@ fn is_folder(argument: &str) -> bool {
 }
 
 /// Says which of a folder's files are read. False if none is, which has been reported.
-pub fn list(survey: &Survey, arguments: &[String], lang: Lang) -> bool {
+pub(crate) fn list(survey: &Survey, arguments: &[String], lang: Lang) -> bool {
     let (t, read, mut has_all) = (texts(lang).import, survey.files_read(), true);
     for folder in arguments.iter().filter(|argument| is_folder(argument)) {
         let root = Path::new(folder).strip_prefix(".").unwrap_or(Path::new(folder));

@@ -25,7 +25,7 @@ const GENERATED: [&str; 8] = [
 const OF_SITE: &str = ".highwater-site";
 
 /// The patterns of `--exclude`.
-pub fn patterns(lines: &[String]) -> Result<Gitignore, Failure> {
+pub(crate) fn patterns(lines: &[String]) -> Result<Gitignore, Failure> {
     let bad =
         |error| Failure::new(format!("--exclude: {error}"), "write it as a line of .gitignore");
     let mut builder = GitignoreBuilder::new(".");
@@ -37,7 +37,7 @@ pub fn patterns(lines: &[String]) -> Result<Gitignore, Failure> {
 }
 
 /// The files, and the first error. An error ends only the folder that has it.
-pub fn list(root: &Path, excluded: &Gitignore) -> (Vec<PathBuf>, Option<io::Error>) {
+pub(crate) fn list(root: &Path, excluded: &Gitignore) -> (Vec<PathBuf>, Option<io::Error>) {
     // A pattern can begin in the folder, or in the working folder.
     let is_excluded = |path: &Path| {
         let both = [path.strip_prefix(root).unwrap_or(path), path];

@@ -41,7 +41,7 @@ fn walk(folder: &Path, seen: &mut BTreeSet<PathBuf>, found: &mut Vec<PathBuf>) {
 }
 
 /// Whether a path is a log, or a folder with one.
-pub fn has_logs(path: &Path) -> bool {
+pub(crate) fn has_logs(path: &Path) -> bool {
     let is_log = |path: &Path| {
         let mut start = Vec::new();
         let read =
@@ -61,7 +61,7 @@ pub fn has_logs(path: &Path) -> bool {
 }
 
 /// Reads what can be read, and says whether that was all. Fails if it was nothing.
-pub fn read(arguments: &[String], lang: Lang) -> Result<(Logs, bool), Failure> {
+pub(crate) fn read(arguments: &[String], lang: Lang) -> Result<(Logs, bool), Failure> {
     let (mut paths, mut seen, mut failed) = (Vec::new(), BTreeSet::new(), Vec::new());
     let mut report = |path: &Path, result: io::Result<()>| {
         if let Err(error) = result {

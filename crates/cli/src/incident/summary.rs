@@ -14,7 +14,12 @@ const LIVES_MAX: usize = 8;
 /// Warnings fill each list of errors up to this length.
 const NOTICES_MAX: usize = 8;
 
-pub fn write(account: &Account, all: bool, lang: Lang, out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn write(
+    account: &Account,
+    all: bool,
+    lang: Lang,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let (t, paint, report) = (texts(lang).incident, Paint::of_stdout(), &account.report);
     let place = |source: &LineReport| paint.dim(&format!("({}:{})", source.file, source.line));
     let colour = match &*report.tone {

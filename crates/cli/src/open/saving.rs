@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 
 #[derive(Deserialize)]
-pub struct Save {
+pub(crate) struct Save {
     lang: String,
     /// A number that each tab draws when it opens.
     page: u32,
@@ -23,7 +23,7 @@ pub struct Save {
 }
 
 #[derive(Serialize)]
-pub struct Receipt {
+pub(crate) struct Receipt {
     /// Where the page saves from now on.
     address: String,
     name: String,
@@ -39,29 +39,29 @@ struct Last {
 }
 
 /// The file that the page was opened with, and those that were written beside it.
-pub struct Files {
+pub(crate) struct Files {
     all: Vec<ScriptFile>,
     last: HashMap<u32, Last>,
 }
 
 impl Files {
-    pub fn new(file: Option<ScriptFile>) -> Files {
+    pub(crate) fn new(file: Option<ScriptFile>) -> Files {
         Files { all: file.into_iter().collect(), last: HashMap::new() }
     }
 
-    pub fn get(&self, index: usize) -> Option<&ScriptFile> {
+    pub(crate) fn get(&self, index: usize) -> Option<&ScriptFile> {
         self.all.get(index)
     }
 
     /// The file that a page opens with, and its index: for a read-only file, its latest copy.
-    pub fn first(&self) -> Option<(usize, &ScriptFile)> {
+    pub(crate) fn first(&self) -> Option<(usize, &ScriptFile)> {
         let is_read_only = files::is_read_only(self.all.first()?.path());
         let index = if is_read_only { self.all.len() - 1 } else { 0 };
         Some((index, &self.all[index]))
     }
 
     /// Saves to the file of this index, or to the copy that this tab has gone on with.
-    pub fn save(&mut self, index: usize, save: Save) -> Result<Receipt, Failure> {
+    pub(crate) fn save(&mut self, index: usize, save: Save) -> Result<Receipt, Failure> {
         let last = self.last.get(&save.page);
         let (mut index, mut message) = (last.map_or(index, |last| last.file), String::new());
         if last.is_none_or(|last| last.sequence < save.sequence) {
@@ -94,7 +94,7 @@ impl Files {
 }
 
 /// Where the page reads and writes a file, relative to its own address.
-pub fn address(index: usize) -> String {
+pub(crate) fn address(index: usize) -> String {
     format!("file/{index}")
 }
 

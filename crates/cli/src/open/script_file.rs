@@ -9,31 +9,31 @@ use std::path::{Path, PathBuf};
 /// A script on disk, which other programs may change at any time. For the page, lines end with
 /// `\n`, whatever the file has.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ScriptFile(PathBuf);
+pub(crate) struct ScriptFile(PathBuf);
 
 /// Where a text went.
 #[derive(Debug)]
-pub enum Saved {
+pub(crate) enum Saved {
     InPlace,
     /// Into a new file, for this reason.
     Beside(ScriptFile, WriteError),
 }
 
 impl ScriptFile {
-    pub fn new(path: impl Into<PathBuf>) -> ScriptFile {
+    pub(crate) fn new(path: impl Into<PathBuf>) -> ScriptFile {
         ScriptFile(path.into())
     }
 
-    pub fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         &self.0
     }
 
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         self.0.file_name().unwrap_or(self.0.as_os_str()).to_string_lossy().into_owned()
     }
 
     /// The text for the page; empty if there is no such file.
-    pub fn read(&self) -> Result<String, ReadError> {
+    pub(crate) fn read(&self) -> Result<String, ReadError> {
         Ok(self.on_disk()?.map(|file| file.text.normalized()).unwrap_or_default())
     }
 
@@ -46,7 +46,7 @@ impl ScriptFile {
 
     /// Saves `text`, which the reader has made from one of `bases`. A file that holds something
     /// else or is read-only stays as it is, and a new file beside it gets the text.
-    pub fn save(&self, bases: &[&str], text: &str) -> Result<Saved, WriteError> {
+    pub(crate) fn save(&self, bases: &[&str], text: &str) -> Result<Saved, WriteError> {
         let found = self.on_disk();
         let written = match &found {
             Ok(Some(file)) => match &*file.text.normalized() {

@@ -24,7 +24,7 @@ const INDEX: &str = "index.html";
 /// A request to save holds two texts, and JSON writes a line end as two bytes.
 const BODY_MAX: usize = 5 * FILE_MAX;
 
-pub struct Server {
+pub(crate) struct Server {
     listener: TcpListener,
     address: SocketAddr,
     site: Site,
@@ -41,7 +41,7 @@ struct Site {
 
 impl Server {
     /// Listens on the first of these ports that is free.
-    pub fn new(
+    pub(crate) fn new(
         page: &'static Dir<'static>,
         file: Option<ScriptFile>,
         ports: &[u16],
@@ -50,12 +50,12 @@ impl Server {
         Ok(Server { listener, address, site: Site { root, page, files: Files::new(file) } })
     }
 
-    pub fn address(&self) -> String {
+    pub(crate) fn address(&self) -> String {
         format!("http://{}{}", self.address, self.site.root)
     }
 
     /// Serves until the program ends. It has one thread, so two saves never overlap.
-    pub fn run(self) -> io::Result<()> {
+    pub(crate) fn run(self) -> io::Result<()> {
         let router = Router::new().fallback(handle).layer(DefaultBodyLimit::max(BODY_MAX));
         let router = router.with_state(Arc::new(Mutex::new(self.site)));
         self.listener.set_nonblocking(true)?;

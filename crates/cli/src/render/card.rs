@@ -13,7 +13,7 @@ use highwater_image::GIF_WIDTH;
 use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::{link, notes, title};
 
-pub struct Drawn<'a> {
+pub(crate) struct Drawn<'a> {
     card: Card<'a>,
     steps: Vec<tour::Stop>,
     pub time: Time,
@@ -22,7 +22,7 @@ pub struct Drawn<'a> {
 
 impl<'a> Drawn<'a> {
     /// `compared` is what differs from an earlier run.
-    pub fn new(
+    pub(crate) fn new(
         asked: &Render,
         (source, Ran { plan, run }): (&Source, &'a Ran),
         options: &Options,
@@ -61,11 +61,11 @@ impl<'a> Drawn<'a> {
         }
     }
 
-    pub fn still(&self) -> String {
+    pub(crate) fn still(&self) -> String {
         self.card.still(self.time)
     }
 
-    pub fn save_gif(&self, asked: &Render, source: &Source) -> Result<(), Failure> {
+    pub(crate) fn save_gif(&self, asked: &Render, source: &Source) -> Result<(), Failure> {
         let width = asked.width.unwrap_or(GIF_WIDTH.into());
         save_gif(&self.card.film(self.time, &self.steps), width, &asked.output, source.lang)
     }

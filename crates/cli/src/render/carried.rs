@@ -7,7 +7,7 @@ use highwater_scenario::link::{self, View};
 use highwater_scenario::{edit, parse};
 
 /// The fragment that opens the run that was drawn: with its seed, and with its earlier run.
-pub fn fragment(
+pub(crate) fn fragment(
     (source, before): (&Source, Option<&Source>),
     seed: Option<u64>,
     view: &View,

@@ -9,7 +9,7 @@ use highwater_chart::{
 use highwater_explain::{Synopsis, Why};
 
 /// `text` is the script that was run, and `compared` what differs from an earlier run.
-pub fn draw(
+pub(crate) fn draw(
     asked: &Render,
     text: &str,
     ran: &Ran,

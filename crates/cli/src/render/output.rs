@@ -14,7 +14,7 @@ use std::path::Path;
 const BATCH: usize = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Format {
+pub(crate) enum Format {
     Svg,
     Png,
     Gif,
@@ -22,7 +22,7 @@ pub enum Format {
 
 impl Format {
     /// A name without an ending, such as `-`, gets an SVG.
-    pub fn of(file: &Path) -> Result<Format, Failure> {
+    pub(crate) fn of(file: &Path) -> Result<Format, Failure> {
         match file.extension().map(|it| it.to_string_lossy().to_lowercase()).as_deref() {
             None | Some("svg") => Ok(Format::Svg),
             Some("png") => Ok(Format::Png),
@@ -36,7 +36,12 @@ impl Format {
 }
 
 /// Writes the picture of an option `--svg`. `input` is the argument that names its script.
-pub fn save_svg(svg: &str, file: &Path, input: &str, out: &mut impl Write) -> Result<(), Failure> {
+pub(crate) fn save_svg(
+    svg: &str,
+    file: &Path,
+    input: &str,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
     if let Ok(Format::Png | Format::Gif) = Format::of(file) {
         let message = format!("can't write {}: --svg writes an SVG", terminal::name(file));
         return Err(Failure::new(message, "end the name with .svg, or use `highwater render`"));
@@ -49,7 +54,7 @@ pub fn save_svg(svg: &str, file: &Path, input: &str, out: &mut impl Write) -> Re
 }
 
 /// A picture that doesn't play.
-pub struct Still<'a> {
+pub(crate) struct Still<'a> {
     pub svg: &'a str,
     /// Of the link to its script; empty for a picture of logs.
     pub fragment: &'a str,
@@ -59,7 +64,12 @@ pub struct Still<'a> {
 
 impl Still<'_> {
     /// Writes an SVG or a PNG.
-    pub fn save(&self, file: &Path, input: &str, out: &mut impl Write) -> Result<(), Failure> {
+    pub(crate) fn save(
+        &self,
+        file: &Path,
+        input: &str,
+        out: &mut impl Write,
+    ) -> Result<(), Failure> {
         let Still { svg, fragment, pixels } = *self;
         match Format::of(file)? {
             Format::Svg if fragment.is_empty() => save_svg(svg, file, input, out),
@@ -77,7 +87,12 @@ impl Still<'_> {
     }
 }
 
-pub fn save_gif(frames: &[FilmFrame], width: u32, file: &Path, lang: Lang) -> Result<(), Failure> {
+pub(crate) fn save_gif(
+    frames: &[FilmFrame],
+    width: u32,
+    file: &Path,
+    lang: Lang,
+) -> Result<(), Failure> {
     let painter = Painter::new();
     frames.iter().try_for_each(|frame| painter.check(&frame.svg))?;
     painter.warn_if_wide();
@@ -95,7 +110,7 @@ pub fn save_gif(frames: &[FilmFrame], width: u32, file: &Path, lang: Lang) -> Re
     files::output_bytes(file, &bytes, Gif::is_ours).map_err(|error| error.about(file))
 }
 
-pub fn refuse_input(file: &Path, input: &str) -> Result<(), Failure> {
+pub(crate) fn refuse_input(file: &Path, input: &str) -> Result<(), Failure> {
     if file.is_file() && same_file::is_same_file(file, input).unwrap_or(false) {
         let message = format!("can't write {}: it is the script", terminal::name(file));
         return Err(Failure::new(message, "name another file, such as chart.svg"));

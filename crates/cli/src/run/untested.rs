@@ -11,7 +11,7 @@ use highwater_scenario::{Expectation, Lang, Plan, Subject};
 use std::collections::BTreeMap;
 
 /// Why a run in which no expectation failed still proves nothing, and what to do about it.
-pub fn reason(plan: &Plan, report: &Report, lang: Lang) -> Option<(String, &'static str)> {
+pub(crate) fn reason(plan: &Plan, report: &Report, lang: Lang) -> Option<(String, &'static str)> {
     let (x, schedule) = (highwater_words::texts(lang).docs, &plan.schedule);
     if plan.expectations.is_empty() {
         let is_empty = schedule.topics.is_empty() && schedule.actions.is_empty();

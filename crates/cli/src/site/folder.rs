@@ -12,19 +12,19 @@ use std::io::ErrorKind;
 use std::path::{Component, Path, PathBuf};
 
 /// Contents by their paths in the site, with `/` between folders.
-pub type Files = BTreeMap<String, Vec<u8>>;
+pub(crate) type Files = BTreeMap<String, Vec<u8>>;
 
 const LIST: &str = ".highwater-site";
 const HEADING: &str = "# Files that `highwater site` wrote and may replace, with their checksums.";
 
-pub struct Folder {
+pub(crate) struct Folder {
     root: PathBuf,
     /// A path can have two checksums, if the tool was stopped while it wrote.
     made: BTreeSet<(String, u32)>,
 }
 
 /// Carriage returns don't count: Git adds them on Windows.
-pub fn checksum(bytes: &[u8]) -> u32 {
+pub(crate) fn checksum(bytes: &[u8]) -> u32 {
     let mut hasher = crc32fast::Hasher::new();
     bytes.split(|byte| *byte == b'\r').for_each(|part| hasher.update(part));
     hasher.finalize()
@@ -35,7 +35,7 @@ fn entries(files: &Files) -> BTreeSet<(String, u32)> {
 }
 
 /// What a file holds; `None` if there is no such file.
-pub fn read(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
+pub(crate) fn read(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
     match fs::read(path) {
         Ok(bytes) => Ok(Some(bytes)),
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
@@ -44,7 +44,7 @@ pub fn read(path: &Path) -> Result<Option<Vec<u8>>, Failure> {
 }
 
 impl Folder {
-    pub fn open(root: &Path) -> Result<Folder, Failure> {
+    pub(crate) fn open(root: &Path) -> Result<Folder, Failure> {
         if root.exists() && !root.is_dir() {
             let message = format!("{} is no folder", terminal::name(root));
             return Err(Failure::new(message, "name a folder; it need not exist yet"));
@@ -71,12 +71,12 @@ impl Folder {
     }
 
     /// Whether an earlier call wrote this file, and it is still there.
-    pub fn has(&self, name: &str) -> bool {
+    pub(crate) fn has(&self, name: &str) -> bool {
         self.made.iter().any(|(made, _)| made == name) && self.root.join(name).is_file()
     }
 
     /// Fails if one of these files would replace something that the tool didn't make.
-    pub fn check(&self, files: &Files) -> Result<(), Failure> {
+    pub(crate) fn check(&self, files: &Files) -> Result<(), Failure> {
         for (name, new) in files {
             let path = self.root.join(name);
             let is_foreign = |old: Vec<u8>| old != *new && !self.has_made(name, &old);
@@ -93,7 +93,7 @@ impl Folder {
     }
 
     /// Writes the files. Those of an earlier call stay, also in the list.
-    pub fn add(&self, files: &Files) -> Result<(), Failure> {
+    pub(crate) fn add(&self, files: &Files) -> Result<(), Failure> {
         self.check(files)?;
         let new = entries(files);
         self.list(&(&new | &self.made))?;
@@ -113,7 +113,7 @@ impl Folder {
 
     /// Writes the files, and removes those of an earlier call that aren't among them. Returns how
     /// many it has removed.
-    pub fn write(&self, files: &Files) -> Result<usize, Failure> {
+    pub(crate) fn write(&self, files: &Files) -> Result<usize, Failure> {
         self.add(files)?;
         let mut removed = 0;
         for (name, _) in self.made.iter().filter(|(name, _)| !files.contains_key(name)) {

@@ -9,7 +9,7 @@ use highwater_scenario::presets::{self, Preset, source_url};
 use highwater_words::texts;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-pub const STYLE: &str = "pages.css";
+pub(crate) const STYLE: &str = "pages.css";
 
 /// A shared link comes here only for this page's preview. Its reader goes on to the playground, at
 /// the sender's instant and in the reader's own language.
@@ -24,7 +24,7 @@ const LANGUAGES: [&str; 3] = ["English", "简体中文", "繁體中文"];
 
 /// Where a page is in the site.
 #[derive(Clone, Copy)]
-pub struct Place<'a> {
+pub(crate) struct Place<'a> {
     pub section: &'static str,
     pub id: &'static str,
     pub lang: Lang,
@@ -35,18 +35,18 @@ pub struct Place<'a> {
 }
 
 /// A run, and the page that has its pictures beside it.
-pub struct Figure<'a> {
+pub(crate) struct Figure<'a> {
     pub place: Place<'a>,
     pub outcome: &'a Outcome,
 }
 
 impl Place<'_> {
     /// The path of the page, or of a picture beside it.
-    pub fn file(&self, ending: &str) -> String {
+    pub(crate) fn file(&self, ending: &str) -> String {
         presets::site_path(self.section, self.id, self.lang) + "." + ending
     }
 
-    pub fn preview(&self) -> String {
+    pub(crate) fn preview(&self) -> String {
         Place { lang: if self.has_own_preview { self.lang } else { Lang::En }, ..*self }.file("png")
     }
 
@@ -95,13 +95,13 @@ fn picture((base, path): (Option<&str>, &str), preview: &str) -> Markup {
 }
 
 /// The path of the list of examples.
-pub fn list_of_examples() -> String {
+pub(crate) fn list_of_examples() -> String {
     presets::site_path(EXAMPLES, "index", Lang::En) + ".html"
 }
 
 /// Additions to the playground's own head. A host never sees a link's script, so they state no
 /// result.
-pub fn playground_head(base: Option<&str>, has_pages: bool) -> String {
+pub(crate) fn playground_head(base: Option<&str>, has_pages: bool) -> String {
     let head = html! {
         @if has_pages { meta name="highwater-pages" content=(list_of_examples()); }
         (shared("Highwater", texts(Lang::En).site.about, (base, ""), GENERAL))
@@ -110,7 +110,7 @@ pub fn playground_head(base: Option<&str>, has_pages: bool) -> String {
 }
 
 /// Additions to the head of the article at this path, which has its own title and description.
-pub fn article_head(path: &str, base: Option<&str>) -> String {
+pub(crate) fn article_head(path: &str, base: Option<&str>) -> String {
     picture((base, path), GENERAL).into_string()
 }
 
@@ -193,7 +193,7 @@ fn split_expectations(script: &str) -> [String; 2] {
     parts
 }
 
-pub fn example(preset: &Preset, figure: &Figure) -> String {
+pub(crate) fn example(preset: &Preset, figure: &Figure) -> String {
     let (place, lang) = (&figure.place, figure.place.lang);
     let (title, summary) = (preset.title.get(lang), preset.summary.get(lang));
     let main = html! {
@@ -209,7 +209,12 @@ pub fn example(preset: &Preset, figure: &Figure) -> String {
     page(place, (title, summary), &place.preview(), &main)
 }
 
-pub fn error(place: &Place, entry: &Entry, headings: &Headings, figure: Option<&Figure>) -> String {
+pub(crate) fn error(
+    place: &Place,
+    entry: &Entry,
+    headings: &Headings,
+    figure: Option<&Figure>,
+) -> String {
     let x = texts(place.lang);
     let main = html! {
         p.answer { (prose(&entry.meaning)) }
@@ -242,7 +247,7 @@ pub fn error(place: &Place, entry: &Entry, headings: &Headings, figure: Option<&
 }
 
 /// The list of all examples.
-pub fn examples(place: &Place) -> String {
+pub(crate) fn examples(place: &Place) -> String {
     let x = texts(place.lang);
     let main = html! { @for group in presets::all().chunk_by(|a, b| a.group == b.group) {
         h2 { (x.group.get(group[0].group)) }
@@ -255,7 +260,7 @@ pub fn examples(place: &Place) -> String {
 }
 
 /// The list of all errors.
-pub fn errors(place: &Place) -> String {
+pub(crate) fn errors(place: &Place) -> String {
     let x = texts(place.lang).site;
     let main = html! { dl { @for error in highwater_lookup::all() {
         dt { a href=(place.page_address(ERRORS, error.id)) { (error.name) } }
@@ -265,7 +270,7 @@ pub fn errors(place: &Place) -> String {
 }
 
 /// Lists the playground, the article and these pages.
-pub fn sitemap(base: &str, pages: &[&str]) -> String {
+pub(crate) fn sitemap(base: &str, pages: &[&str]) -> String {
     let articles = Lang::ALL.map(|(lang, _)| texts(lang).page.article_address);
     let all = [""].iter().chain(&articles).chain(pages);
     let set = html! { urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9" {

@@ -16,7 +16,7 @@ use std::sync::Arc;
 const WIDTH: u32 = 560;
 
 /// A run in one language.
-pub struct Outcome {
+pub(crate) struct Outcome {
     pub script: String,
     /// The fragment that opens it in the playground.
     pub link: String,
@@ -32,7 +32,7 @@ pub struct Outcome {
 }
 
 /// A script to be shown.
-pub struct Shown<'a> {
+pub(crate) struct Shown<'a> {
     /// Its text in a language; the texts differ only in their comments.
     pub script: &'a dyn Fn(Lang) -> String,
     /// For the slide, instead of the script's own.
@@ -56,7 +56,7 @@ fn opening(run: &Run, partition: PartitionId, moment: Option<Time>) -> Option<Ti
 }
 
 /// Runs a script once, and describes the run in each language.
-pub fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
+pub(crate) fn outcomes(shown: &Shown) -> Result<Vec<Outcome>, Failure> {
     let text = (shown.script)(Lang::En);
     let plan = compile(&text).plan.ok_or_else(|| format!("an example has errors:\n{text}"))?;
     let mut run = Run::recording(plan.schedule.clone(), Recording::History);

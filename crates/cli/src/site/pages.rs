@@ -15,7 +15,7 @@ use highwater_words::texts;
 
 /// Adds the pages with their pictures, and returns how many pages there are. With `base` there is a
 /// sitemap, and with a painter there are previews.
-pub fn add(
+pub(crate) fn add(
     files: &mut Files,
     base: Option<&str>,
     painter: Option<&Painter>,
@@ -44,8 +44,8 @@ pub fn add(
     Ok(count)
 }
 
-pub const EXAMPLES: &str = "examples";
-pub const ERRORS: &str = "errors";
+pub(crate) const EXAMPLES: &str = "examples";
+pub(crate) const ERRORS: &str = "errors";
 
 /// One script with the pages that show it, or an error that has no script.
 enum Subject {

@@ -3,13 +3,13 @@
 use highwater_words::Lang;
 
 /// In pixels. A slide has the same proportions.
-pub const SIZE: (u32, u32) = (1200, 675);
+pub(crate) const SIZE: (u32, u32) = (1200, 675);
 
 /// The preview of pages that can't know which run they will show, or that show several.
-pub const GENERAL: &str = "preview.png";
+pub(crate) const GENERAL: &str = "preview.png";
 
 /// A picture of a name and a line below it, for a page that has no run to show.
-pub fn card(name: &str, line: &str, lang: Lang) -> String {
+pub(crate) fn card(name: &str, line: &str, lang: Lang) -> String {
     // No letter is wider than three quarters of its size.
     let size = (1120 / name.chars().count().max(1)).min(64);
     let card = maud::html! {

@@ -30,7 +30,7 @@ struct Scenario {
     view: String,
 }
 
-pub fn run(path: &Path, script: Option<&str>, lang: Lang, out: &mut impl Write) -> Answer {
+pub(crate) fn run(path: &Path, script: Option<&str>, lang: Lang, out: &mut impl Write) -> Answer {
     let (x, name) = (texts(lang).site, terminal::name(path));
     if ![".html", ".htm"].iter().any(|ending| name.to_lowercase().ends_with(ending)) {
         let help = "give the file to write a name that ends with .html, and a script with --script";

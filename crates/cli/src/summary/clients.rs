@@ -13,7 +13,7 @@ const RUNS_MAX: usize = 20;
 
 /// Writes a paragraph for each producer, one for the consumer groups and one for other consumers.
 /// Many positions are grouped, unless all partitions are wanted.
-pub fn write(
+pub(crate) fn write(
     report: &Report,
     extras: &Extras,
     style: Style,

@@ -17,7 +17,7 @@ const NAMES_MAX: usize = 3;
 /// The most runs of partition numbers on a line.
 const RUNS_MAX: usize = 8;
 
-pub fn partitions(
+pub(crate) fn partitions(
     run: &Run,
     ledger: &Ledger,
     style: Style,
@@ -64,7 +64,11 @@ fn partition_names(run: &Run, group: &[Fared], list: &str) -> String {
     first_names(topics.into_iter().map(of_topic), list)
 }
 
-pub fn consumers(all: Vec<&ConsumerReport>, style: Style, out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn consumers(
+    all: Vec<&ConsumerReport>,
+    style: Style,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let (x, list) = (style.texts().summary, style.texts().verdict.list);
     let behind = |own: &ConsumerReport| own.positions.iter().map(|place| place.behind).sum::<i64>();
     let stopped = |own: &ConsumerReport| {

@@ -9,7 +9,11 @@ use std::io::{self, Write};
 /// If a value changes more often than this, the output is shortened.
 const POINTS_MAX: usize = 7;
 
-pub fn write(metrics: &[MetricReport], style: Style, out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn write(
+    metrics: &[MetricReport],
+    style: Style,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let texts = style.texts();
     style.heading(texts.summary.metrics, out)?;
     if metrics.is_empty() {

@@ -29,7 +29,12 @@ struct Line {
 
 /// Writes the key events, as the playground lists them. With `is_grouped`, the same thing in many
 /// partitions takes one line.
-pub fn write(run: &Run, is_grouped: bool, style: Style, out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn write(
+    run: &Run,
+    is_grouped: bool,
+    style: Style,
+    out: &mut impl Write,
+) -> io::Result<()> {
     let x = style.texts().summary;
     style.heading(x.timeline, out)?;
     let limit = if is_grouped { GROUPED_LINES_MAX } else { LINES_MAX };
@@ -115,7 +120,7 @@ fn kind(sentence: &str, cause: Option<&str>) -> String {
 }
 
 /// Writes every fact with its number and its cause's.
-pub fn facts(facts: &[FactReport], style: Style, out: &mut impl Write) -> io::Result<()> {
+pub(crate) fn facts(facts: &[FactReport], style: Style, out: &mut impl Write) -> io::Result<()> {
     style.heading(style.texts().summary.facts, out)?;
     for fact in facts {
         let cause = fact.cause.map_or(String::new(), |cause| format!("  <- {cause}"));

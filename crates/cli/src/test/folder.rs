@@ -10,14 +10,14 @@ use std::path::{Path, PathBuf};
 use std::{env, io};
 use tempfile::TempDir;
 
-pub struct Folder {
+pub(crate) struct Folder {
     own: TempDir,
     /// Whether the user has asked for it.
     is_wanted: bool,
 }
 
 impl Folder {
-    pub fn new(within: Option<&Path>) -> Result<Folder, Failure> {
+    pub(crate) fn new(within: Option<&Path>) -> Result<Folder, Failure> {
         let parent = within.map_or_else(env::temp_dir, Path::to_owned);
         let mut builder = tempfile::Builder::new();
         builder.prefix("highwater-test-");
@@ -37,7 +37,7 @@ impl Folder {
     }
 
     /// Gives its path if it stays.
-    pub fn close(self, is_needed: bool) -> Option<PathBuf> {
+    pub(crate) fn close(self, is_needed: bool) -> Option<PathBuf> {
         (is_needed || self.is_wanted).then(|| shown(&self.own.keep()))
     }
 }

@@ -10,7 +10,7 @@ use highwater_report::service::{ScenarioReport, ServiceReport};
 use highwater_words::Lang;
 use std::path::Path;
 
-pub fn write(path: &Path, report: &ServiceReport, lang: Lang) -> Result<(), Failure> {
+pub(crate) fn write(path: &Path, report: &ServiceReport, lang: Lang) -> Result<(), Failure> {
     let mut text = Vec::new();
     match is_junit(path) {
         true => junit::write(&[suite(report, lang)], &mut text)?,

@@ -6,14 +6,14 @@ use highwater_scenario::Lang;
 use std::fs;
 
 /// `repository` in Cargo.toml; empty while the project has no address.
-pub const REPOSITORY: &str = env!("CARGO_PKG_REPOSITORY");
+pub(crate) const REPOSITORY: &str = env!("CARGO_PKG_REPOSITORY");
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// An image that readers build themselves, without its version.
 const OWN_IMAGE: &str = "registry.example.com/highwater:";
 
 /// The README's sentences about downloads.
-pub fn download(repository: &str, lang: Lang) -> String {
+pub(crate) fn download(repository: &str, lang: Lang) -> String {
     let releases = format!("{repository}/releases");
     let allow = "`xattr -d com.apple.quarantine highwater`";
     match lang {
@@ -34,7 +34,7 @@ pub fn download(repository: &str, lang: Lang) -> String {
 }
 
 /// The sentence that says that nobody has to build an image.
-pub fn image_note(repository: &str, lang: Lang) -> String {
+pub(crate) fn image_note(repository: &str, lang: Lang) -> String {
     match lang {
         _ if repository.is_empty() => "",
         Lang::En => " Each release has one.",
@@ -44,7 +44,7 @@ pub fn image_note(repository: &str, lang: Lang) -> String {
 }
 
 /// The page about CI with this version in every image. Jobs use the release's, if there is one.
-pub fn with_images(text: &str, repository: &str) -> String {
+pub(crate) fn with_images(text: &str, repository: &str) -> String {
     let image = match repository.strip_prefix("https://github.com/") {
         Some(name) => format!("ghcr.io/{}:{VERSION}", name.to_lowercase()),
         None => format!("{OWN_IMAGE}{VERSION}"),

@@ -1,9 +1,9 @@
 //! `highwater cluster` over real sockets. `crates/wire/tests` has the protocol, and `e2e/clients`
 //! has real clients.
 
-pub mod client;
+pub(crate) mod client;
 mod faults;
-pub mod journals;
+pub(crate) mod journals;
 mod memory;
 mod processes;
 mod results;
@@ -17,11 +17,11 @@ use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
 
 /// ApiVersions, version 0, with the correlation id 7.
-pub const REQUEST: &[u8] = b"\0\0\0\x0a\0\x12\0\0\0\0\0\x07\xff\xff";
+pub(crate) const REQUEST: &[u8] = b"\0\0\0\x0a\0\x12\0\0\0\0\0\x07\xff\xff";
 
 /// Produce, version 3, with the same id: one batch for `orders/0`. It has three records, so the
 /// leader refuses it if it claims another number.
-pub fn produce(acks: i16, records: i32) -> Vec<u8> {
+pub(crate) fn produce(acks: i16, records: i32) -> Vec<u8> {
     let sized = |bytes: Vec<u8>| [&(bytes.len() as u32).to_be_bytes(), &bytes[..]].concat();
     let (last, count) = ((records - 1).to_be_bytes(), records.to_be_bytes());
     let body = [0, 2, 4].map(|offset| [12, 0, 0, offset, 1, 1, 0]).concat();
@@ -35,7 +35,7 @@ pub fn produce(acks: i16, records: i32) -> Vec<u8> {
     sized([&header[..], &acks.to_be_bytes(), to, &sized([vec![0; 8], batch].concat())].concat())
 }
 
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub tool: Child,
     pub servers: Vec<String>,
     pub url: String,
@@ -49,7 +49,7 @@ impl Cluster {
     }
 
     /// The tool, or its program, must print the two addresses.
-    pub fn of(mut command: Command) -> Cluster {
+    pub(crate) fn of(mut command: Command) -> Cluster {
         command.stdout(Stdio::piped()).stderr(Stdio::piped());
         let mut tool = command.spawn().expect("the tool starts");
         let mut lines = BufReader::new(tool.stdout.as_mut().expect("it is piped")).lines();
@@ -59,14 +59,19 @@ impl Cluster {
     }
 
     /// Whether a broker responds to these bytes, or closes the connection.
-    pub fn responds(&self, broker: usize, bytes: &[u8]) -> bool {
+    pub(crate) fn responds(&self, broker: usize, bytes: &[u8]) -> bool {
         let (mut start, stream) = ([0; 8], TcpStream::connect(&self.servers[broker - 1]));
         let asked = stream.and_then(|mut it| it.write_all(bytes).and(it.read_exact(&mut start)));
         asked.is_ok() && start[7] == 7
     }
 
     /// The status and the body of the local server's response.
-    pub fn ask(&self, (method, path): (&str, &str), header: &str, body: &str) -> (u16, String) {
+    pub(crate) fn ask(
+        &self,
+        (method, path): (&str, &str),
+        header: &str,
+        body: &str,
+    ) -> (u16, String) {
         let (host, root) = self.url["http://".len()..].split_once('/').expect("it has a path");
         let (mut stream, mut answer) =
             (TcpStream::connect(host).expect("it listens"), String::new());
@@ -91,13 +96,13 @@ impl Cluster {
     }
 
     /// Sends SIGTERM, and gives the exit status and standard error.
-    pub fn end(self) -> (i32, String) {
+    pub(crate) fn end(self) -> (i32, String) {
         kill_process(Pid::from_child(&self.tool), Signal::TERM).expect("it runs");
         self.wait()
     }
 
     /// The same for a run that ends by itself.
-    pub fn wait(mut self) -> (i32, String) {
+    pub(crate) fn wait(mut self) -> (i32, String) {
         let (mut told, stderr) = (String::new(), self.tool.stderr.as_mut().expect("it is piped"));
         stderr.read_to_string(&mut told).expect("it writes text");
         (self.tool.wait().expect("it ends").code().expect("by itself"), told)

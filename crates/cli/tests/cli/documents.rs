@@ -16,7 +16,7 @@ use std::process::Command;
 
 /// Every document: at the top, in `docs/`, and beside the recorded clusters. Lessons and stories
 /// have tests of their own in `crates/lesson`.
-pub fn documents() -> Vec<PathBuf> {
+pub(crate) fn documents() -> Vec<PathBuf> {
     markdown(&[
         "",
         "docs",
@@ -29,7 +29,7 @@ pub fn documents() -> Vec<PathBuf> {
     ])
 }
 
-pub fn markdown(folders: &[impl AsRef<Path>]) -> Vec<PathBuf> {
+pub(crate) fn markdown(folders: &[impl AsRef<Path>]) -> Vec<PathBuf> {
     let folders = folders.iter().map(|folder| root().join(folder));
     let files = folders.flat_map(|folder| fs::read_dir(folder).expect("it is a folder"));
     let mut found: Vec<PathBuf> = files.map(|file| file.expect("it can be read").path()).collect();
@@ -136,7 +136,7 @@ fn measured_row(row: &str, script: &str) -> String {
 }
 
 /// A table whose rows begin with settings, with what comes of the document's script with them.
-pub fn measured(name: &str, table: &str, text: &str) -> String {
+pub(crate) fn measured(name: &str, table: &str, text: &str) -> String {
     let script = script_named(name, text);
     table.lines().map(|row| measured_row(row, script)).collect::<Vec<_>>().join("\n")
 }
@@ -147,7 +147,7 @@ fn script_named<'a>(name: &str, text: &'a str) -> &'a str {
 }
 
 /// The same for a consumer's settings, with how many records its group skips and repeats.
-pub fn consumed(name: &str, table: &str, text: &str) -> String {
+pub(crate) fn consumed(name: &str, table: &str, text: &str) -> String {
     let row = |row: &str| {
         let Some(settings) = row.strip_prefix("| `").and_then(|row| row.split(" |").next()) else {
             return row.to_owned();
@@ -281,7 +281,7 @@ fn prose(text: &str) -> String {
 }
 
 /// The anchors that GitHub gives to the headings of a document, and those of its `<a id="...">`.
-pub fn anchors(text: &str) -> Vec<String> {
+pub(crate) fn anchors(text: &str) -> Vec<String> {
     let mut seen: Vec<String> = Vec::new();
     let prose = prose(text);
     let ids = prose.split("<a id=\"").skip(1).filter_map(|rest| rest.split('"').next());

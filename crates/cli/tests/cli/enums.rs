@@ -29,7 +29,7 @@ fn values(schema: &Value) -> Vec<&str> {
 }
 
 /// Says of every enum in a schema, which has this `name`, whether it can grow.
-pub fn mark(name: &str, schema: &mut Value) {
+pub(crate) fn mark(name: &str, schema: &mut Value) {
     if !values(schema).is_empty() {
         let can_grow = !is_closed(name);
         let rule = match can_grow {
@@ -57,7 +57,7 @@ fn all(schema: &Value) -> BTreeMap<&str, &Value> {
 }
 
 /// Rows of a table: the closed enums with their values, then the names of the others.
-pub fn rows(schemas: &[Value]) -> String {
+pub(crate) fn rows(schemas: &[Value]) -> String {
     let enums: BTreeMap<&str, &Value> = schemas.iter().flat_map(all).collect();
     let code = |words: Vec<&str>| format!("`{}`", words.join("`, `"));
     let closed = CLOSED.map(|(name, promised)| {

@@ -19,7 +19,7 @@ use std::path::Path;
 const START: [&str; 2] = ["../README.md#try-it", "../../README.zh-CN.md#动手试试"];
 
 /// The document with these parts made anew.
-pub fn renewed(text: &str, path: &Path) -> String {
+pub(crate) fn renewed(text: &str, path: &Path) -> String {
     let (mut updated, mut rest) = (String::new(), text);
     while let Some((before, after)) = rest.split_once("<!-- ") {
         let (mark, after) = after.split_once(" -->").expect("a mark is closed");

@@ -50,7 +50,7 @@ fn schema<T: JsonSchema>() -> Value {
 }
 
 /// Rows of a table: which enums of all schemas can grow.
-pub fn enum_rows() -> String {
+pub(crate) fn enum_rows() -> String {
     enums::rows(&schemas().map(|(_, schema, _)| schema))
 }
 
@@ -92,7 +92,7 @@ fn schemas_are_those_of_the_structs() {
 }
 
 /// Rows of a table: the fields of an object in a schema, `report.schema.json PartitionReport`.
-pub fn rows(place: &str) -> String {
+pub(crate) fn rows(place: &str) -> String {
     let (file, name) = place.split_once(' ').unwrap_or((place, ""));
     let schema = schemas().into_iter().find(|(path, ..)| path.ends_with(file));
     let (_, schema, _) = schema.expect("there is one");

@@ -6,7 +6,7 @@ mod failures;
 mod files;
 mod gaps;
 mod handlers;
-pub mod program;
+pub(crate) mod program;
 
 use crate::cluster::client::eventually;
 use crate::folder::Folder;

@@ -4,14 +4,14 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-pub struct Outcome {
+pub(crate) struct Outcome {
     pub status: i32,
     pub stdout: String,
     pub stderr: String,
 }
 
 /// Calls `highwater` with `arguments`, words with spaces between, and `input` to read.
-pub fn highwater(arguments: &str, input: &str) -> Outcome {
+pub(crate) fn highwater(arguments: &str, input: &str) -> Outcome {
     let mut command = Command::new(env!("CARGO_BIN_EXE_highwater"));
     command.args(arguments.split_whitespace()).current_dir(root());
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -30,6 +30,6 @@ pub fn highwater(arguments: &str, input: &str) -> Outcome {
 }
 
 /// The root of the checkout, where every call is made.
-pub fn root() -> &'static Path {
+pub(crate) fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("crates/cli is in the checkout")
 }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 const CRATE: &str = env!("CARGO_MANIFEST_DIR");
 
-pub struct Recording {
+pub(crate) struct Recording {
     pub folder: PathBuf,
     /// Such as `4.3.0 a1`.
     pub name: String,
@@ -20,7 +20,7 @@ pub struct Recording {
 }
 
 impl Recording {
-    pub fn is_enough(&self, passed: u64, tried: u64) -> bool {
+    pub(crate) fn is_enough(&self, passed: u64, tried: u64) -> bool {
         passed * 100 >= tried * self.percent
     }
 }
@@ -37,7 +37,7 @@ fn listed() -> BTreeMap<String, u64> {
     listed
 }
 
-pub fn all() -> Vec<Recording> {
+pub(crate) fn all() -> Vec<Recording> {
     let root = Path::new(CRATE);
     let releases = fs::read_dir(root.join("releases")).expect("the releases");
     let releases = releases.map(|entry| entry.expect("a release").path()).filter(|it| it.is_dir());
@@ -57,7 +57,7 @@ pub fn all() -> Vec<Recording> {
 }
 
 /// Plays every recording as `highwater conform --strict` does, on all cores.
-pub fn replay_all() -> Vec<(Recording, Outcome)> {
+pub(crate) fn replay_all() -> Vec<(Recording, Outcome)> {
     highwater_trials::pool::map(all(), |recording| {
         let outcome = check_seeds(&recording.folder, true);
         (recording, outcome)
@@ -65,7 +65,7 @@ pub fn replay_all() -> Vec<(Recording, Outcome)> {
 }
 
 /// `UPDATE_EXPECT` doesn't change the lists, so a case can't get worse unnoticed.
-pub fn assert_as_listed(replays: &[(Recording, Outcome)]) {
+pub(crate) fn assert_as_listed(replays: &[(Recording, Outcome)]) {
     let mut problems = String::new();
     for (recording, outcome) in replays {
         let (name, passed) = (&recording.name, outcome.passed.len() as u64);
@@ -87,7 +87,7 @@ fn counts(outcomes: &[&Outcome]) -> String {
     format!("{} | {every} | {} | {none}", outcomes.len(), outcomes.len() - every - none)
 }
 
-pub fn assert_counted(replays: &[(Recording, Outcome)]) {
+pub(crate) fn assert_counted(replays: &[(Recording, Outcome)]) {
     let mut releases: BTreeMap<_, Vec<&Outcome>> = BTreeMap::new();
     for (Recording { release, has_zookeeper, .. }, outcome) in replays {
         let order: Vec<u16> = release.split('.').map(|it| it.parse().expect("a number")).collect();

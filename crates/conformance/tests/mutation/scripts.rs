@@ -8,7 +8,7 @@ fn testdata() -> PathBuf {
 }
 
 /// Every script as `folder/name.txt`.
-pub fn all() -> impl Iterator<Item = String> {
+pub(crate) fn all() -> impl Iterator<Item = String> {
     harness::FOLDERS.into_iter().flat_map(|folder| {
         let entries = testdata().join(folder).read_dir().expect("a folder of scripts");
         let name = |entry: std::io::Result<std::fs::DirEntry>| entry.expect("an entry").file_name();
@@ -19,7 +19,7 @@ pub fn all() -> impl Iterator<Item = String> {
 /// Plays a script with `switch` off; the first line that comes out otherwise than written, if any.
 ///
 /// To turn the switch off, the first command of the script gets `without=<switch>`.
-pub fn difference(name: &str, switch: Option<&str>) -> Option<String> {
+pub(crate) fn difference(name: &str, switch: Option<&str>) -> Option<String> {
     let text = std::fs::read_to_string(testdata().join(name)).expect("a readable script");
     let written = switch.map_or(text.clone(), |switch| without(&text, switch));
     let played = harness::play(name.split('/').next().expect("a folder"), &written);

@@ -30,7 +30,7 @@ fn harm_of(records: &RecordRun) -> Option<Kind> {
 
 impl Fate {
     /// `None` if no record came to harm, or if the later run doesn't produce the same records.
-    pub fn of(before: Side, after: Side) -> Option<Fate> {
+    pub(crate) fn of(before: Side, after: Side) -> Option<Fate> {
         let all = before.ledger.producers.iter().flat_map(|own| &own.runs);
         let was = all.filter_map(harm_of).min()?;
         let (produced, written) = (Time::NEVER, Time::NEVER);
@@ -73,12 +73,12 @@ impl Fate {
     }
 
     /// When the first record was produced, if the later run wrote the safe ones only much later.
-    pub fn waited_since(&self) -> Option<Time> {
+    pub(crate) fn waited_since(&self) -> Option<Time> {
         (self.safe > 0 && self.written > self.produced + DELAY).then_some(self.produced)
     }
 
     /// Whether these records are all that still have the harm.
-    pub fn accounts_for(&self, left: u64) -> bool {
+    pub(crate) fn accounts_for(&self, left: u64) -> bool {
         left == match self.was {
             Kind::Lost => self.lost,
             Kind::AtRisk => self.at_risk,
@@ -86,7 +86,7 @@ impl Fate {
         }
     }
 
-    pub fn sentence(&self, lang: Lang) -> String {
+    pub(crate) fn sentence(&self, lang: Lang) -> String {
         let t = highwater_words::diff(lang);
         let parts = [
             (self.safe, t.kept),

@@ -38,7 +38,7 @@ impl Measure {
         Measure::Harm(if kind == Kind::Idle { Kind::Reads } else { kind })
     }
 
-    pub fn name(self, lang: Lang) -> &'static str {
+    pub(crate) fn name(self, lang: Lang) -> &'static str {
         let t = highwater_words::diff(lang);
         let Measure::Harm(kind) = self else { return t.latency };
         match kind {
@@ -293,7 +293,7 @@ pub struct Summary {
 }
 
 impl Summary {
-    pub fn new(run: &Run, ledger: &Ledger) -> Summary {
+    pub(crate) fn new(run: &Run, ledger: &Ledger) -> Summary {
         let assessment = Assessment::of(run, ledger);
         Summary { tally: Tally::new(run, ledger, &assessment), assessment }
     }

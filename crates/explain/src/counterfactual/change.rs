@@ -161,7 +161,7 @@ impl Change {
 
     /// The text of a script with the change; all else in it stays as it was written.
     #[expect(clippy::too_many_lines, reason = "a flat match over all changes")]
-    pub fn apply(&self, text: &str) -> String {
+    fn apply(&self, text: &str) -> String {
         let (mut key, value) = self.setting();
         // Libraries take Kafka's names too, but not beside their own. And librdkafka has another
         // meaning for `request.timeout.ms`.

@@ -56,7 +56,7 @@ pub struct ProducerFigures {
 
 impl ProducerFigures {
     /// Refused, timed out or still without a response.
-    pub fn failed(&self) -> u64 {
+    pub(crate) fn failed(&self) -> u64 {
         self.refused + self.timed_out + self.pending
     }
 }
@@ -91,7 +91,7 @@ impl Figures {
         Figures::new(run, &run.outcome(), &run.ledger())
     }
 
-    pub fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Figures {
+    fn new(run: &Run, outcome: &Outcome, ledger: &Ledger) -> Figures {
         Figures::assessed(run, outcome, ledger, &Assessment::of(run, ledger))
     }
 
@@ -256,12 +256,12 @@ impl Figures {
     }
 
     /// Records of all producers.
-    pub fn sum(&self, of: fn(&ProducerFigures) -> u64) -> u64 {
+    pub(crate) fn sum(&self, of: fn(&ProducerFigures) -> u64) -> u64 {
         self.producers.iter().map(of).sum()
     }
 
     /// Time without a working leader, of all partitions together.
-    pub fn leaderless(&self) -> Micros {
+    pub(crate) fn leaderless(&self) -> Micros {
         self.partitions.iter().fold(Micros::ZERO, |sum, partition| sum + partition.leaderless)
     }
 }

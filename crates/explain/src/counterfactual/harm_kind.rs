@@ -92,7 +92,7 @@ conversions! {
 
 impl HarmKind {
     /// Whether it is measured in time, not in records.
-    pub fn is_time(self) -> bool {
+    pub(crate) fn is_time(self) -> bool {
         self.kind().is_time()
     }
 }

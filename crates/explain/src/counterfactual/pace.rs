@@ -7,7 +7,7 @@ use highwater_sim::Schedule;
 const SECOND: u64 = 1_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Pace {
+pub(crate) struct Pace {
     /// `process.time` of its slowest member.
     pub(crate) now: Micros,
     /// Records a second that its members can process, and that producers write at the start.

@@ -34,7 +34,7 @@ pub struct GroupPrice {
 }
 
 impl GroupPrice {
-    pub fn new(before: &Figures, after: &Figures) -> GroupPrice {
+    pub(crate) fn new(before: &Figures, after: &Figures) -> GroupPrice {
         let more = |of: fn(&GroupFigures) -> u64| {
             let each = before.groups.iter().zip(&after.groups);
             each.map(|(before, after)| of(after).saturating_sub(of(before))).sum()
@@ -68,7 +68,7 @@ impl Trial {
 
 impl Price {
     /// What a change against `harm` cost, by the figures of the runs before and after it.
-    pub fn new(harm: Harm, before: &Figures, after: &Figures) -> Price {
+    pub(crate) fn new(harm: Harm, before: &Figures, after: &Figures) -> Price {
         let more = |of: fn(&Figures) -> u64| of(after).saturating_sub(of(before));
         Price {
             failed: more(|figures| figures.sum(ProducerFigures::failed)),

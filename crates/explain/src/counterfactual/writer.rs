@@ -56,7 +56,7 @@ impl AdviceWriter<'_> {
         })
     }
 
-    pub fn harm(&self, harm: Harm, amount: u64) -> String {
+    fn harm(&self, harm: Harm, amount: u64) -> String {
         let texts = texts(self.lang).advice;
         let text = match harm.ledger_kind() {
             Kind::Lost => AdviceTexts::lost,

@@ -53,12 +53,12 @@ pub enum Role {
 }
 
 impl ClientPhase {
-    pub fn find(&self, kinds: &[WaitKind]) -> Option<&Wait> {
+    pub(crate) fn find(&self, kinds: &[WaitKind]) -> Option<&Wait> {
         self.phase.chain.iter().find(|wait| kinds.contains(&wait.kind))
     }
 
     /// The first state of a node or a link in its chain, and the others of that kind.
-    pub fn states(&self) -> Vec<&Wait> {
+    pub(crate) fn states(&self) -> Vec<&Wait> {
         let all = self.phase.chain.iter().filter(|wait| wait.kind.is_fault());
         let first = all.clone().min_by_key(|wait| wait.kind == WaitKind::Starting);
         all.filter(|wait| first.is_some_and(|first| first.kind == wait.kind)).collect()
@@ -74,13 +74,13 @@ impl ClientPhase {
     }
 
     /// The wait whose timer ended it.
-    pub fn expired(&self) -> Option<&Wait> {
+    pub(crate) fn expired(&self) -> Option<&Wait> {
         if let Ending::Timeout(wait) = &self.phase.ending { Some(wait) } else { None }
     }
 }
 
 impl Obstacle {
-    pub fn length(&self) -> Micros {
+    pub(crate) fn length(&self) -> Micros {
         self.when.1.since(self.when.0)
     }
 

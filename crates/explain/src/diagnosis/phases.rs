@@ -60,7 +60,7 @@ pub(crate) struct Share<'a> {
 }
 
 impl Share<'_> {
-    pub fn obstacles(&self) -> impl Iterator<Item = &Arc<Obstacle>> {
+    pub(crate) fn obstacles(&self) -> impl Iterator<Item = &Arc<Obstacle>> {
         self.causes.iter().filter_map(|cause| Some(&cause.wait.as_ref()?.obstacle))
     }
 }

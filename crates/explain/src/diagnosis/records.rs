@@ -24,23 +24,23 @@ pub struct Evidence {
 }
 
 impl Evidence {
-    pub fn find<'a, T>(&'a self, of: impl Fn(&'a Because) -> Option<T>) -> Option<T> {
+    pub(crate) fn find<'a, T>(&'a self, of: impl Fn(&'a Because) -> Option<T>) -> Option<T> {
         self.reasons.iter().find_map(|reason| of(&reason.because))
     }
 
-    pub fn stage(&self, kind: StageKind) -> Option<&Stage> {
+    pub(crate) fn stage(&self, kind: StageKind) -> Option<&Stage> {
         self.stages.iter().find(|stage| stage.kind == kind)
     }
 
     /// The leader that was elected without the records.
-    pub fn elected(&self) -> Option<NodeId> {
+    pub(crate) fn elected(&self) -> Option<NodeId> {
         self.find(|because| match because {
             Because::ElectedWithout { leader, .. } => Some(*leader),
             _ => None,
         })
     }
 
-    pub fn fault(&self, is_it: impl Fn(FaultKind) -> bool) -> Option<Fault> {
+    pub(crate) fn fault(&self, is_it: impl Fn(FaultKind) -> bool) -> Option<Fault> {
         self.find(|because| match because {
             Because::Fault(fault) if is_it(fault.kind) => Some(*fault),
             _ => None,

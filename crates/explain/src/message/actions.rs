@@ -11,7 +11,7 @@ use highwater_sim::Action;
 use highwater_sim::schedule::{self, ClientVerb};
 
 /// An action as a sentence without full stop.
-pub fn sentence(action: &Action, names: &Names) -> String {
+pub(crate) fn sentence(action: &Action, names: &Names) -> String {
     use Action::*;
     let t = names.texts;
     let say = |value: &dyn Say| value.say(names);

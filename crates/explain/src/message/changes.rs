@@ -6,7 +6,11 @@ use highwater_protocol::metadata::PartitionRegistration as Registration;
 use highwater_protocol::{ChangeCause, LeaderRecoveryState, NodeId, PartitionChange};
 
 /// What changed against the registration `before`, without the cause.
-pub fn sentence(change: &PartitionChange, before: Option<&Registration>, names: &Names) -> String {
+pub(crate) fn sentence(
+    change: &PartitionChange,
+    before: Option<&Registration>,
+    names: &Names,
+) -> String {
     let (t, partition, after) = (names.texts, &change.partition, &change.registration);
     let epoch = &after.leader_epoch.to_string();
     if change.cause == ChangeCause::TopicDeleted {
@@ -50,7 +54,7 @@ pub fn sentence(change: &PartitionChange, before: Option<&Registration>, names: 
 }
 
 /// Why the controller made a change; `None` where the sentence says it all.
-pub fn cause(cause: ChangeCause, names: &Names) -> Option<String> {
+pub(crate) fn cause(cause: ChangeCause, names: &Names) -> Option<String> {
     let t = names.texts;
     let of = |text: fn(&Texts, &str) -> String, broker: NodeId| Some(text(t, &broker.say(names)));
     match cause {

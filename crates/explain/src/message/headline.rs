@@ -74,7 +74,7 @@ pub(crate) fn part_so_far(assessment: &Assessment, part: Part, lang: Lang) -> St
 }
 
 /// That a run ends in the middle of a failure, and which one.
-pub fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
+pub(crate) fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
     let t = highwater_words::texts(names.lang).verdict;
     let state = |text: fn(&VerdictTexts, &str, &str) -> String, wanted: ClientVerb| {
         let node = |repair: &Action| match (repair, wanted) {
@@ -108,7 +108,7 @@ pub fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
 }
 
 /// What to write into the script to see how the failure ends.
-pub fn run_on(unfinished: &Unfinished, schedule: &Schedule, names: &Names) -> String {
+pub(crate) fn run_on(unfinished: &Unfinished, schedule: &Schedule, names: &Names) -> String {
     let t = highwater_words::texts(names.lang).verdict;
     let lines = unfinished.lines(schedule).into_iter().map(|line| format!("`{line}`"));
     let lines = names.list(lines.collect());

@@ -23,7 +23,7 @@ pub struct Names {
 type Pair = fn(&Texts, &str, &str) -> String;
 
 /// What can stand in a sentence: it knows how it is written there.
-pub trait Say {
+pub(crate) trait Say {
     fn say(&self, names: &Names) -> String;
 }
 
@@ -128,7 +128,7 @@ impl Names {
     }
 
     /// Several nodes: `brokers 1, 2 and 3`.
-    pub fn nodes(&self, nodes: &[NodeId]) -> String {
+    pub(crate) fn nodes(&self, nodes: &[NodeId]) -> String {
         self.all(Texts::brokers, Texts::and, nodes)
     }
 
@@ -149,7 +149,7 @@ impl Names {
     }
 
     /// One of several nodes: `broker 1 or 2`.
-    pub fn any_of(&self, nodes: &[NodeId]) -> String {
+    pub(crate) fn any_of(&self, nodes: &[NodeId]) -> String {
         self.all(Texts::broker, Texts::or, nodes)
     }
 
@@ -195,7 +195,7 @@ impl Names {
     }
 
     /// A link: `from broker 2 to the controller`.
-    pub fn link(&self, link: LinkSpec) -> String {
+    pub(crate) fn link(&self, link: LinkSpec) -> String {
         self.between(link.both, &self.endpoint(link.from), &self.endpoint(link.to))
     }
 

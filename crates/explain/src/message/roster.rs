@@ -80,7 +80,7 @@ impl Roster {
     }
 
     /// Whether ZooKeeper stands in the controllers' place.
-    pub fn zookeeper(&self) -> bool {
+    pub(crate) fn zookeeper(&self) -> bool {
         self.zookeeper
     }
 
@@ -99,12 +99,12 @@ impl Roster {
         u16::try_from(found).ok().map(PartitionId)
     }
 
-    pub fn topic(&self, topic: TopicId) -> &str {
+    pub(crate) fn topic(&self, topic: TopicId) -> &str {
         let named = || self.named_topics.get(usize::from(topic.0.checked_sub(TOPIC_IDS)?));
         self.topics.get(usize::from(topic.0)).or_else(named).map_or("?", String::as_str)
     }
 
-    pub fn group(&self, group: GroupId) -> &str {
+    pub(crate) fn group(&self, group: GroupId) -> &str {
         self.groups.get(usize::from(group.0)).map_or("?", String::as_str)
     }
 
@@ -132,11 +132,11 @@ impl Roster {
         nodes.iter().all(is_hit).then(|| own.collect())
     }
 
-    pub fn is_broker(&self, node: NodeId) -> bool {
+    pub(crate) fn is_broker(&self, node: NodeId) -> bool {
         self.log_dirs.iter().any(|(id, _)| *id == node)
     }
 
-    pub fn log_dir(&self, broker: NodeId, dir: u8) -> &str {
+    pub(crate) fn log_dir(&self, broker: NodeId, dir: u8) -> &str {
         let own = self.log_dirs.iter().find(|(id, _)| *id == broker);
         let name = own.and_then(|(_, names)| names.get(usize::from(dir)));
         name.map_or(DEFAULT_LOG_DIR, String::as_str)

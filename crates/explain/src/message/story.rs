@@ -164,7 +164,7 @@ impl<'a> StoryWriter<'a> {
         all
     }
 
-    pub fn line_two(&self) -> String {
+    pub(crate) fn line_two(&self) -> String {
         let t = self.reasons();
         let mut sentences: Vec<String> = match self.diagnosis.first_kind() {
             Some(_) => self.of_line_one().into_iter().map(|(_, text)| text).collect(),

@@ -83,7 +83,7 @@ impl Bug {
     }
 
     /// Empty for one that has no issue.
-    pub fn issue(self) -> &'static str {
+    pub(crate) fn issue(self) -> &'static str {
         self.entry().0
     }
 

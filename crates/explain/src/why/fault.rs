@@ -24,12 +24,12 @@ pub struct Fault {
 
 impl Fault {
     /// How long it lasted within an interval.
-    pub fn overlap(&self, (from, to): Interval) -> Micros {
+    pub(crate) fn overlap(&self, (from, to): Interval) -> Micros {
         self.until.map_or(to, |until| until.min(to)).since(self.time.max(from))
     }
 
     /// Whether the same happened to another node or link, from and to the same time.
-    pub fn is_similar(&self, other: &Fault) -> bool {
+    pub(crate) fn is_similar(&self, other: &Fault) -> bool {
         let similar = match (self.kind, other.kind) {
             (FaultKind::Slowed(_, a), FaultKind::Slowed(_, b))
             | (FaultKind::SlowDisk(_, a), FaultKind::SlowDisk(_, b))
@@ -136,7 +136,7 @@ impl FaultKind {
     }
 
     /// The node that it happened to, unless it is a link.
-    pub fn node(&self) -> Option<NodeId> {
+    pub(crate) fn node(&self) -> Option<NodeId> {
         match *self {
             FaultKind::Crashed(node)
             | FaultKind::LostPower(node)

@@ -33,26 +33,26 @@ impl<'a> Change<'a> {
         Change { time, fact, partition, cause, before, after: registration }
     }
 
-    pub fn moves_leader(&self) -> bool {
+    pub(crate) fn moves_leader(&self) -> bool {
         self.before.leader != self.after.leader
     }
 
     /// Whether a leader was elected uncleanly with it.
-    pub fn is_unclean(&self) -> bool {
+    pub(crate) fn is_unclean(&self) -> bool {
         self.after.is_elected_uncleanly(self.before)
     }
 
     /// Whether the ISR became this one with it.
-    pub fn makes_isr(&self, isr: &[NodeId]) -> bool {
+    pub(crate) fn makes_isr(&self, isr: &[NodeId]) -> bool {
         self.after.isr == isr && self.before.isr != self.after.isr
     }
 
-    pub fn lets_join(&self, replica: NodeId) -> bool {
+    pub(crate) fn lets_join(&self, replica: NodeId) -> bool {
         self.after.isr.contains(&replica) && !self.before.isr.contains(&replica)
     }
 
     /// A reason that this change gives.
-    pub fn reason(&self, because: Because) -> Reason {
+    pub(crate) fn reason(&self, because: Because) -> Reason {
         Reason::new(because).at(self.time, self.fact)
     }
 }
@@ -71,7 +71,7 @@ pub(super) struct Role {
 }
 
 impl Role {
-    pub fn leads(&self) -> bool {
+    pub(crate) fn leads(&self) -> bool {
         self.leader == Some(self.broker)
     }
 }

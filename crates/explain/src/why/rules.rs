@@ -21,7 +21,7 @@ pub(super) fn of_wait(kind: WaitKind, features: &Features) -> &'static [&'static
 
 impl Because {
     /// The rules of the protocol behind it, by their ids in `docs/protocol`.
-    pub fn rules(&self, features: &Features) -> &'static [&'static str] {
+    pub(crate) fn rules(&self, features: &Features) -> &'static [&'static str] {
         use Because::*;
         match self {
             NotCaughtUp { .. } if features.isr_checked_twice_a_lag => &["R5.1", "R5.2", "R1.8"],
@@ -103,7 +103,7 @@ impl Because {
     }
 
     /// The improvement proposals that brought it, or whose absence it shows.
-    pub fn kips(&self, features: &Features) -> &'static [u16] {
+    pub(crate) fn kips(&self, features: &Features) -> &'static [u16] {
         match self {
             Because::NotCaughtUp { .. } if features.alter_partition => &[497],
             Because::TooFarBehind { .. } | Because::Silent { .. } => &[16],

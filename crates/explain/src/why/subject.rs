@@ -25,7 +25,7 @@ impl Subject {
         (self.time, self.until.unwrap_or(self.time))
     }
 
-    pub fn length(&self) -> Micros {
+    pub(crate) fn length(&self) -> Micros {
         self.interval().1.since(self.time)
     }
 }

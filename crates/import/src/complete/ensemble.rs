@@ -6,7 +6,7 @@ use crate::reader::Reader;
 use crate::setup::Metadata;
 
 /// Notes a server without a list of the others, and lists that are wrong or differ.
-pub fn check(reader: &mut Reader) {
+pub(crate) fn check(reader: &mut Reader) {
     let uses_zookeeper = reader.metadata.is_some_and(|it| it.value == Metadata::ZooKeeper);
     if !uses_zookeeper || reader.has_note(|it| it.problem == Problem::OneZooKeeper) {
         return;

@@ -10,7 +10,7 @@ const TRIES_MAX: usize = 2_000;
 
 /// Replaces each name that could be a host's by a numbered one. Equal names stay equal, and a
 /// group stays in its listed partition of `__consumer_offsets`.
-pub fn hide_hosts(reader: &mut Reader) {
+pub(crate) fn hide_hosts(reader: &mut Reader) {
     let Reader { hosts, nodes, cluster, clients, offsets, topics, .. } = reader;
     let listed = topics.iter().find(|it| it.name == OFFSETS_TOPIC && !it.partitions.is_empty());
     let partition = |name: &str| listed?.partition_of(name);

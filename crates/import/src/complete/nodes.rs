@@ -15,7 +15,7 @@ const BROKERS_ASSUMED_MAX: usize = 20;
 /// `reserved.broker.max.id` and one: the first id that ZooKeeper gives to a broker.
 const FIRST_GENERATED_ID: u32 = 1_001;
 
-pub fn complete(kafka: Generation, reader: &mut Reader) {
+pub(crate) fn complete(kafka: Generation, reader: &mut Reader) {
     let is_listed =
         !reader.running.is_empty() || reader.topics.iter().any(|it| !it.partitions.is_empty());
     number(reader);
@@ -54,7 +54,7 @@ pub fn complete(kafka: Generation, reader: &mut Reader) {
     check_offsets_topic(kafka, reader);
 }
 
-pub fn brokers(reader: &Reader) -> impl Iterator<Item = &Node> {
+pub(crate) fn brokers(reader: &Reader) -> impl Iterator<Item = &Node> {
     reader.nodes.values().filter(|node| node.roles.value != Roles::Controller)
 }
 

@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The servers that the nodes name, and those that the files run. Hosts are in lower case.
 #[derive(Default)]
-pub struct Servers {
+pub(crate) struct Servers {
     /// The host of each id in `controller.quorum.voters`.
     pub voters: BTreeMap<u32, String>,
     /// The host of each address in `controller.quorum.bootstrap.servers`.
@@ -38,7 +38,7 @@ pub struct Servers {
 /// Notes a part of a cluster, unless a listing shows the rest. The nodes have their ids by now.
 ///
 /// Returns whether the files are a part.
-pub fn check(reader: &mut Reader) -> bool {
+pub(crate) fn check(reader: &mut Reader) -> bool {
     let is_kraft = reader.metadata.is_some_and(|it| it.value == Metadata::KRaft);
     let found = match reader.metadata {
         Some(_) if is_kraft => outside_controllers(reader),
@@ -114,7 +114,7 @@ fn outside_zookeepers(reader: &mut Reader) -> Option<(&'static str, Place)> {
 
 impl Servers {
     /// Whether ZooKeeper's lists have every host that the nodes name, perhaps without its domain.
-    pub fn lists_zookeepers(&self) -> bool {
+    pub(crate) fn lists_zookeepers(&self) -> bool {
         let is_short = |short: &str, long: &str| long.split('.').next() == Some(short);
         let is_listed = |host: &String| {
             let mut listed = self.ensembles.iter().flat_map(Ensemble::hosts);

@@ -8,7 +8,7 @@ use highwater_protocol::group::OFFSETS_TOPIC;
 use highwater_scenario::generation::Generation;
 
 /// Puts listed partitions in order, and notes what a listing lacks.
-pub fn place_partitions(reader: &mut Reader) {
+pub(crate) fn place_partitions(reader: &mut Reader) {
     let mut notes = Vec::new();
     for topic in &mut reader.topics {
         // Of two lines for one partition, the later one stays.
@@ -33,7 +33,7 @@ pub fn place_partitions(reader: &mut Reader) {
 }
 
 /// The first assignment of a partition says where it is, and another one where it is to go.
-pub fn take_assignments(reader: &mut Reader) -> Vec<Move> {
+pub(crate) fn take_assignments(reader: &mut Reader) -> Vec<Move> {
     let mut assignments = std::mem::take(&mut reader.assignments);
     // In this order, each is added at the end of its topic.
     assignments.sort_by_key(|assignment| assignment.partition);
@@ -60,7 +60,7 @@ pub fn take_assignments(reader: &mut Reader) -> Vec<Move> {
     moves
 }
 
-pub fn complete(reader: &mut Reader) {
+pub(crate) fn complete(reader: &mut Reader) {
     // Beside a group, only the coordinator uses its topic.
     let has_group = reader.clients.iter().any(|client| client.settings.get("group.id").is_some());
     for client in reader.clients.iter_mut().filter(|_| has_group) {
@@ -129,7 +129,7 @@ pub fn complete(reader: &mut Reader) {
 }
 
 /// What a listing of topics can't tell.
-pub fn ask_for_more(kafka: Generation, reader: &mut Reader) {
+pub(crate) fn ask_for_more(kafka: Generation, reader: &mut Reader) {
     let listed = || reader.topics.iter().filter(|topic| topic.is_listed());
     if listed().next().is_none() {
         return;

@@ -12,7 +12,7 @@ use crate::setup::{Format, MIN_ISR, Notation, Origin, Place, Roles, Topic, UNCLE
 use std::collections::BTreeSet;
 
 /// The usual number of replicas, and of controllers.
-pub const USUAL: usize = 3;
+pub(crate) const USUAL: usize = 3;
 /// A report has changes for this many topics of a finding, and for this many of its partitions.
 const TOPICS_MAX: usize = 5;
 const PARTITIONS_MAX: usize = 3;
@@ -22,7 +22,7 @@ const ALTER: &str = "kafka-configs.sh --bootstrap-server $B --alter";
 
 type Members = BTreeSet<Member>;
 
-pub struct Changes<'a> {
+pub(crate) struct Changes<'a> {
     pub cluster: &'a Cluster<'a>,
     pub files: Files<'a>,
     /// A patch needs the changes for all topics.
@@ -30,7 +30,7 @@ pub struct Changes<'a> {
 }
 
 impl Changes<'_> {
-    pub fn against(&self, key: &Key, tally: &Tally) -> Vec<DrillChange> {
+    pub(crate) fn against(&self, key: &Key, tally: &Tally) -> Vec<DrillChange> {
         let (cluster, t) = (self.cluster, self.files.texts);
         let brokers = cluster.brokers.len();
         let advice = |message: &str| vec![step(message, None)];
@@ -82,7 +82,7 @@ impl Changes<'_> {
 
     /// A topic with too few replicas refuses writes afterwards. So this is an edit only if the
     /// files show every topic.
-    pub fn raise_minimum(&self, subjects: &[&Subject]) -> Vec<DrillChange> {
+    pub(crate) fn raise_minimum(&self, subjects: &[&Subject]) -> Vec<DrillChange> {
         let (cluster, mut changes) = (self.cluster, self.set_on_topics(subjects, MIN_ISR, "2"));
         let first = by_hand(self.add_replicas_for_minimum(subjects));
         let is_ready = cluster.shows_all_topics() && first.is_empty();
@@ -136,7 +136,7 @@ impl Changes<'_> {
             .then(|| step(t.start_first(&named), None))
     }
 
-    pub fn use_acks_all(&self, subjects: &[&Subject]) -> Vec<DrillChange> {
+    pub(crate) fn use_acks_all(&self, subjects: &[&Subject]) -> Vec<DrillChange> {
         let mut clients: Vec<_> = subjects.iter().flat_map(|subject| &subject.weak).collect();
         clients.sort_by_key(|client| client.origin);
         clients.dedup_by_key(|client| {
@@ -150,7 +150,7 @@ impl Changes<'_> {
     }
 
     /// Changes a setting where each topic has it from: its own settings, or the servers'.
-    pub fn set_on_topics(
+    pub(crate) fn set_on_topics(
         &self,
         subjects: &[&Subject],
         name: &'static str,

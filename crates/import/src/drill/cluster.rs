@@ -9,11 +9,11 @@ use highwater_protocol::config::Features;
 use std::collections::BTreeMap;
 
 /// Says whether a node is down.
-pub type Down<'a> = &'a dyn Fn(usize) -> bool;
+pub(crate) type Down<'a> = &'a dyn Fn(usize) -> bool;
 
 /// How a partition is doing once the failover is over, from good to bad.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Health {
+pub(crate) enum Health {
     Fine,
     /// It has a leader, but no write with `acks=all` succeeds.
     NoWrites,
@@ -23,7 +23,7 @@ pub enum Health {
 }
 
 #[derive(Clone, Debug)]
-pub struct Placed {
+pub(crate) struct Placed {
     /// An index into [`Cluster::subjects`].
     pub subject: usize,
     pub number: u32,
@@ -33,7 +33,7 @@ pub struct Placed {
     pub leader: Option<usize>,
 }
 
-pub struct Cluster<'a> {
+pub(crate) struct Cluster<'a> {
     pub setup: &'a Setup,
     pub features: Features,
     pub brokers: Vec<usize>,
@@ -53,7 +53,7 @@ pub struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub fn of(setup: &'a Setup) -> Cluster<'a> {
+    pub(crate) fn of(setup: &'a Setup) -> Cluster<'a> {
         let those = |not: Roles| -> Vec<usize> {
             (0..setup.nodes.len()).filter(|at| setup.nodes[*at].roles.value != not).collect()
         };
@@ -92,20 +92,20 @@ impl<'a> Cluster<'a> {
 
     /// Whether the files show the replicas of every topic that exists. A listing of all topics has
     /// `__consumer_offsets`, and a script starts a new cluster.
-    pub fn shows_all_topics(&self) -> bool {
+    pub(crate) fn shows_all_topics(&self) -> bool {
         let mut offsets = self.subjects.iter().filter(|subject| subject.role == Role::Offsets);
         self.is_script()
             || offsets.any(|it| it.topic.is_listed())
                 && !self.setup.has_note(|it| matches!(it, Problem::CutShort { .. }))
     }
 
-    pub fn is_script(&self) -> bool {
+    pub(crate) fn is_script(&self) -> bool {
         self.setup.home.is_some_and(|home| home.notation == Notation::Script)
     }
 
     /// Whether a listing shows that a weak producer's topics would take its writes with `acks=all`,
     /// also with a follower down. A minimum that no listing shows may be 2.
-    pub fn takes_acks_all(&self, producer: &Client) -> bool {
+    pub(crate) fn takes_acks_all(&self, producer: &Client) -> bool {
         let is_named = |it: &Subject| it.topic.is_listed() || it.topic.origin.place().is_some();
         let is_own = |it: &&Subject| is_named(it) && it.weak.contains(&producer);
         let has_room = |subject: &Subject| {
@@ -121,23 +121,23 @@ impl<'a> Cluster<'a> {
         self.is_script() || self.shows_all_topics() && own.peek().is_some() && own.all(has_room)
     }
 
-    pub fn node(&self, index: usize) -> &'a Node {
+    pub(crate) fn node(&self, index: usize) -> &'a Node {
         &self.setup.nodes[index]
     }
 
-    pub fn index(&self, id: u32) -> Option<usize> {
+    pub(crate) fn index(&self, id: u32) -> Option<usize> {
         self.setup.nodes.binary_search_by_key(&id, |node| node.id.value).ok()
     }
 
-    pub fn ids(&self, nodes: &[usize]) -> Vec<u32> {
+    pub(crate) fn ids(&self, nodes: &[usize]) -> Vec<u32> {
         nodes.iter().map(|node| self.node(*node).id.value).collect()
     }
 
-    pub fn is_down_now(&self, node: usize) -> bool {
+    pub(crate) fn is_down_now(&self, node: usize) -> bool {
         self.node(node).down.is_some()
     }
 
-    pub fn down_now(&self) -> Vec<usize> {
+    pub(crate) fn down_now(&self) -> Vec<usize> {
         (0..self.setup.nodes.len()).filter(|node| self.is_down_now(*node)).collect()
     }
 
@@ -159,7 +159,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// A partition whose replicas are in sync on every broker that runs.
-    pub fn settled(&self, subject: usize, number: u32, replicas: Vec<usize>) -> Placed {
+    pub(crate) fn settled(&self, subject: usize, number: u32, replicas: Vec<usize>) -> Placed {
         let isr: Vec<usize> =
             replicas.iter().copied().filter(|it| !self.is_down_now(*it)).collect();
         Placed { subject, number, leader: isr.first().copied(), replicas, isr, elr: Vec::new() }
@@ -174,7 +174,7 @@ impl<'a> Cluster<'a> {
 
     /// Carries out the planned reassignments. Returns those that can't finish, as partitions with
     /// their targets: a replica can't catch up on a broker that is down, or without a leader.
-    pub fn reassign(&mut self) -> Vec<(usize, Vec<usize>)> {
+    pub(crate) fn reassign(&mut self) -> Vec<(usize, Vec<usize>)> {
         let topics = self.setup.topics.iter().enumerate();
         let subjects: BTreeMap<&str, usize> = topics.map(|(at, it)| (&*it.name, at)).collect();
         let mut stuck = Vec::new();
@@ -199,7 +199,7 @@ impl<'a> Cluster<'a> {
 
     /// A partition of an unplaced topic, in the worst place that Kafka can choose. Kafka takes the
     /// racks in turn (R6.50). Within that rule, this takes brokers with the highest `harm` first.
-    pub fn worst_replicas(&self, factor: usize, harm: &dyn Fn(usize) -> u8) -> Vec<usize> {
+    fn worst_replicas(&self, factor: usize, harm: &dyn Fn(usize) -> u8) -> Vec<usize> {
         let mut racks: BTreeMap<Option<usize>, Vec<usize>> = BTreeMap::new();
         self.brokers
             .iter()
@@ -214,7 +214,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// One such partition for each unplaced topic.
-    pub fn worst_partitions(&self, harm: &dyn Fn(usize) -> u8) -> Vec<Placed> {
+    pub(crate) fn worst_partitions(&self, harm: &dyn Fn(usize) -> u8) -> Vec<Placed> {
         let mut by_factor = BTreeMap::new();
         let placed = |subject: &usize| {
             let factor = self.subjects[*subject].topic.replication_factor.value as usize;
@@ -225,19 +225,19 @@ impl<'a> Cluster<'a> {
         self.unplaced.iter().map(placed).collect()
     }
 
-    pub fn has_majority(&self, is_down: Down) -> bool {
+    pub(crate) fn has_majority(&self, is_down: Down) -> bool {
         let running = self.voters.iter().filter(|voter| !is_down(**voter)).count();
         self.voters.is_empty() || 2 * running > self.voters.len()
     }
 
     /// How many in-sync replicas a write with `acks=all` needs (R2.3).
-    pub fn needed(&self, partition: &Placed) -> usize {
+    pub(crate) fn needed(&self, partition: &Placed) -> usize {
         let minimum = self.subjects[partition.subject].minimum();
         self.features.effective_min_isr(minimum, partition.replicas.len())
     }
 
     /// With a working controller (R6.12 to R6.14). Replicas that are out of sync stay so.
-    pub fn health(&self, partition: &Placed, is_down: Down) -> Health {
+    pub(crate) fn health(&self, partition: &Placed, is_down: Down) -> Health {
         let running = |nodes: &[usize]| nodes.iter().filter(|node| !is_down(**node)).count();
         let left = match running(&partition.isr) {
             0 => running(&partition.elr).min(1),
@@ -255,7 +255,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Without the controllers' majority, no leader is elected and no ISR shrinks.
-    pub fn health_without_majority(&self, partition: &Placed, is_down: Down) -> Health {
+    pub(crate) fn health_without_majority(&self, partition: &Placed, is_down: Down) -> Health {
         if partition.leader.is_none_or(is_down) {
             Health::NoLeader
         } else if partition.isr.iter().any(|node| is_down(*node)) {

@@ -7,7 +7,7 @@ use crate::paths;
 use crate::setup::{Format, Origin, Setup};
 use highwater_words::{Lang, texts};
 
-pub struct Doubts<'a> {
+pub(crate) struct Doubts<'a> {
     pub notes: Vec<&'a Note>,
     /// Those that prevent only a pass.
     pub beside: Vec<&'a Note>,
@@ -15,7 +15,7 @@ pub struct Doubts<'a> {
 }
 
 impl<'a> Doubts<'a> {
-    pub fn of(setup: &'a Setup) -> Doubts<'a> {
+    pub(crate) fn of(setup: &'a Setup) -> Doubts<'a> {
         let has = |format| setup.files.iter().any(|file| file.format == Some(format));
         let doubt = |note: &Note| match note.place.and_then(|it| setup.files[it.file].format) {
             // The cluster's own word counts for more than its image.
@@ -46,7 +46,13 @@ impl<'a> Doubts<'a> {
 
     /// Adds the notes to a report that has its findings: each as what is missing, as accepted, or
     /// as a warning. Of those that differ only in their line, the first stands for all.
-    pub fn add_to(&self, report: &mut DrillReport, setup: &Setup, purpose: Purpose, lang: Lang) {
+    pub(crate) fn add_to(
+        &self,
+        report: &mut DrillReport,
+        setup: &Setup,
+        purpose: Purpose,
+        lang: Lang,
+    ) {
         let (t, fails) = (texts(lang).drill, report.findings.iter().any(|it| it.new));
         for note in setup.notes.iter().filter(|note| !note.is_in_drill()) {
             let (message, is_beside) =
@@ -78,13 +84,13 @@ impl<'a> Doubts<'a> {
         }
     }
 
-    pub fn has_open_nodes(&self) -> bool {
+    pub(crate) fn has_open_nodes(&self) -> bool {
         self.worst == Some(Doubt::Nodes)
     }
 
     /// Whether a finding could be wrong for what is missing. `origins` are those of the values
     /// behind it.
-    pub fn decide(&self, cause: Cause, mut origins: impl Iterator<Item = Origin>) -> bool {
+    pub(crate) fn decide(&self, cause: Cause, mut origins: impl Iterator<Item = Origin>) -> bool {
         let Some(worst) = self.worst else { return false };
         let counts_nodes = matches!(
             cause,

@@ -3,13 +3,13 @@
 use crate::setup::Place;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Edit {
+pub(crate) struct Edit {
     pub place: Place,
     pub kind: Kind,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// The value of a key on this line.
     Value { key: String, value: String },
     /// The same, and the key gets another name.
@@ -26,7 +26,7 @@ pub enum Kind {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Leaf {
+pub(crate) enum Leaf {
     /// In a map.
     Pair(String, String),
     /// In Compose's map or list of variables.
@@ -38,24 +38,24 @@ pub enum Leaf {
 }
 
 impl Edit {
-    pub fn adds_lines(&self) -> bool {
+    pub(crate) fn adds_lines(&self) -> bool {
         matches!(self.kind, Kind::Line(_) | Kind::Insert(..) | Kind::InsertInDocument(..))
     }
 
-    pub fn value(place: Place, key: &str, value: &str) -> Edit {
+    pub(crate) fn value(place: Place, key: &str, value: &str) -> Edit {
         Edit { place, kind: Kind::Value { key: key.to_owned(), value: value.to_owned() } }
     }
 
-    pub fn line(place: Place, text: String) -> Edit {
+    pub(crate) fn line(place: Place, text: String) -> Edit {
         Edit { place, kind: Kind::Line(text) }
     }
 
-    pub fn insert(place: Place, key: &str, leaf: Leaf) -> Edit {
+    pub(crate) fn insert(place: Place, key: &str, leaf: Leaf) -> Edit {
         Edit { place, kind: Kind::Insert(vec![key.to_owned()], leaf) }
     }
 
     /// `path` has dots between its keys.
-    pub fn in_document(place: Place, path: &str, leaf: Leaf) -> Edit {
+    pub(crate) fn in_document(place: Place, path: &str, leaf: Leaf) -> Edit {
         let path = path.split('.').filter(|key| !key.is_empty()).map(str::to_owned).collect();
         Edit { place, kind: Kind::InsertInDocument(path, leaf) }
     }

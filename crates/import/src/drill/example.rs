@@ -17,7 +17,7 @@ const KEPT: [&str; 4] = [
     "replica.lag.time.max.ms",
 ];
 
-pub fn script(
+pub(crate) fn script(
     cluster: &Cluster,
     key: &Key,
     tally: &Tally,
@@ -105,7 +105,7 @@ fn new_topic(cluster: &Cluster, first: usize, brokers: impl Iterator<Item = usiz
 }
 
 /// A leader's crash that a partition would get through if ZooKeeper were there.
-pub fn without_zookeeper(cluster: &Cluster, lang: Lang) -> String {
+pub(crate) fn without_zookeeper(cluster: &Cluster, lang: Lang) -> String {
     let (t, nodes) = (texts(lang).drill, &cluster.brokers[..cluster.brokers.len().min(3)]);
     let story = Story {
         title: t.zookeeper_down,

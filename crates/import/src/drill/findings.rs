@@ -13,7 +13,7 @@ use crate::setup::{Origin, Setting};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The worst first: a loss, then what has stopped already, then by cause.
-pub fn of(
+pub(crate) fn of(
     tallies: &Tallies,
     trials: &[Trial],
     changes: &Changes,

@@ -16,7 +16,7 @@ use highwater_words::{DrillTexts, Lang, texts};
 /// Further lines are left out of a message.
 const LINES_MAX: usize = 8;
 
-pub struct Files<'a> {
+pub(crate) struct Files<'a> {
     setup: &'a Setup,
     inputs: &'a [Input<'a>],
     pub texts: &'static DrillTexts,
@@ -24,7 +24,7 @@ pub struct Files<'a> {
 }
 
 /// A step that changes none of the files.
-pub fn step(message: impl Into<String>, text: Option<String>) -> DrillChange {
+pub(crate) fn step(message: impl Into<String>, text: Option<String>) -> DrillChange {
     DrillChange {
         message: message.into(),
         text,
@@ -37,14 +37,14 @@ pub fn step(message: impl Into<String>, text: Option<String>) -> DrillChange {
 }
 
 /// The new text for a line, and the edit that writes it.
-pub type Rewrite = (Edit, String);
+pub(crate) type Rewrite = (Edit, String);
 
 impl<'a> Files<'a> {
-    pub fn new(setup: &'a Setup, inputs: &'a [Input<'a>], lang: Lang) -> Files<'a> {
+    pub(crate) fn new(setup: &'a Setup, inputs: &'a [Input<'a>], lang: Lang) -> Files<'a> {
         Files { setup, inputs, texts: texts(lang).drill, lang }
     }
 
-    pub fn format(&self, place: Place) -> Option<Format> {
+    pub(crate) fn format(&self, place: Place) -> Option<Format> {
         self.setup.files[place.file].format
     }
 
@@ -56,7 +56,7 @@ impl<'a> Files<'a> {
         self.inputs.get(place.file).map_or("", |input| input.text)
     }
 
-    pub fn line(&self, place: Place) -> &'a str {
+    pub(crate) fn line(&self, place: Place) -> &'a str {
         self.lines(place).nth((place.line as usize).saturating_sub(1)).unwrap_or_default()
     }
 
@@ -65,13 +65,13 @@ impl<'a> Files<'a> {
     }
 
     /// Where a value is written, if that is a file that people edit.
-    pub fn editable(&self, origin: Origin) -> Option<Place> {
+    pub(crate) fn editable(&self, origin: Origin) -> Option<Place> {
         let Origin::File(place) = origin else { return None };
         (!matches!(self.format(place), Some(Format::Listing | Format::Log))).then_some(place)
     }
 
     /// `` `acks=1`: default of Java ``
-    pub fn source(&self, setting: &Setting) -> String {
+    pub(crate) fn source(&self, setting: &Setting) -> String {
         let t = texts(self.lang).import;
         let at = |place: Place| format!("{}:{}", self.name(place), place.line);
         let origin = match setting.origin {
@@ -93,7 +93,7 @@ impl<'a> Files<'a> {
     }
 
     /// Gives the key on a line another value.
-    pub fn rewritten(&self, place: Place, key: &str, value: &str) -> Option<String> {
+    pub(crate) fn rewritten(&self, place: Place, key: &str, value: &str) -> Option<String> {
         let line = self.line(place);
         forms(key).find_map(|key| {
             let mut rests = line.match_indices(&key).map(|(at, _)| &line[at + key.len()..]);
@@ -109,7 +109,7 @@ impl<'a> Files<'a> {
 
     /// The key on a line that has a topic's number of replicas: the one that says so, or else the
     /// one before that number, as where a variable is set.
-    pub fn factor_key(&self, place: Place, factor: &str) -> String {
+    pub(crate) fn factor_key(&self, place: Place, factor: &str) -> String {
         let is_part = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);
         let words = self.line(place).split(|c| !is_part(c));
         let mut words =
@@ -130,7 +130,7 @@ impl<'a> Files<'a> {
     }
 
     /// The new text for the line of a setting, if people edit its file.
-    pub fn edit(&self, setting: &Setting, value: &str) -> Option<Rewrite> {
+    pub(crate) fn edit(&self, setting: &Setting, value: &str) -> Option<Rewrite> {
         let place = self.editable(setting.origin)?;
         let key = setting.written.as_deref().unwrap_or(setting.name);
         // Kubernetes refuses a number where it expects a string.
@@ -143,7 +143,7 @@ impl<'a> Files<'a> {
     }
 
     /// One change for the lines of a file that get the same text.
-    pub fn replace(&self, edits: impl IntoIterator<Item = Rewrite>) -> Vec<DrillChange> {
+    pub(crate) fn replace(&self, edits: impl IntoIterator<Item = Rewrite>) -> Vec<DrillChange> {
         let mut edits: Vec<Rewrite> = edits.into_iter().collect();
         edits.sort_by_key(|(edit, text)| (edit.place.file, text.clone(), edit.place.line));
         edits.dedup();
@@ -160,13 +160,22 @@ impl<'a> Files<'a> {
     }
 
     /// A text to add to the file of `place`. `message` gets that file's name.
-    pub fn add(&self, place: Place, message: impl Fn(&str) -> String, text: String) -> DrillChange {
+    pub(crate) fn add(
+        &self,
+        place: Place,
+        message: impl Fn(&str) -> String,
+        text: String,
+    ) -> DrillChange {
         let file = self.name(place);
         DrillChange { file: Some(file.to_owned()), ..step(message(file), Some(text)) }
     }
 
     /// With a risk, the changes of files become steps that begin with that risk.
-    pub fn with_risk(&self, risk: Option<Risk>, changes: Vec<DrillChange>) -> Vec<DrillChange> {
+    pub(crate) fn with_risk(
+        &self,
+        risk: Option<Risk>,
+        changes: Vec<DrillChange>,
+    ) -> Vec<DrillChange> {
         let held = |mut change: DrillChange| match risk {
             Some(own) if change.file.is_some() || own == Risk::Acks => {
                 let message = own.before(&change.message, self.texts);
@@ -180,17 +189,17 @@ impl<'a> Files<'a> {
     }
 
     /// Gives every node another value for a setting.
-    pub fn set_on_servers(&self, name: &'static str, value: &str) -> Vec<DrillChange> {
+    pub(crate) fn set_on_servers(&self, name: &'static str, value: &str) -> Vec<DrillChange> {
         self.replace_on_servers(name, value, &|old| old.value != value)
     }
 
     /// The same for the nodes that have a lower one.
-    pub fn raise_on_servers(&self, name: &'static str, value: usize) -> Vec<DrillChange> {
+    pub(crate) fn raise_on_servers(&self, name: &'static str, value: usize) -> Vec<DrillChange> {
         self.replace_on_servers(name, &value.to_string(), &|old| old.number() < Some(value as u64))
     }
 
     /// The same for the nodes that have a higher one.
-    pub fn lower_on_servers(&self, name: &'static str, value: usize) -> Vec<DrillChange> {
+    pub(crate) fn lower_on_servers(&self, name: &'static str, value: usize) -> Vec<DrillChange> {
         self.replace_on_servers(name, &value.to_string(), &|old| old.number() > Some(value as u64))
     }
 
@@ -363,7 +372,12 @@ impl<'a> Files<'a> {
     }
 
     /// Gives a producer another value for one of its settings.
-    pub fn set_on_producer(&self, client: &Client, name: &str, value: &str) -> Vec<DrillChange> {
+    pub(crate) fn set_on_producer(
+        &self,
+        client: &Client,
+        name: &str,
+        value: &str,
+    ) -> Vec<DrillChange> {
         if let Some(edit) = client.settings.get(name).and_then(|it| self.edit(it, value)) {
             return self.replace([edit]);
         }

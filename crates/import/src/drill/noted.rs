@@ -10,7 +10,7 @@ use crate::setup::Notation;
 use highwater_words::{Lang, texts};
 
 /// One for each cause, in the order of the notes.
-pub fn findings(cluster: &Cluster, lang: Lang) -> Vec<DrillFinding> {
+pub(crate) fn findings(cluster: &Cluster, lang: Lang) -> Vec<DrillFinding> {
     let mut all: Vec<DrillFinding> = Vec::new();
     for found in cluster.setup.notes.iter().filter_map(|note| finding(note, cluster, lang)) {
         match all.iter_mut().find(|it| it.cause == found.cause) {

@@ -7,13 +7,13 @@ use crate::note::Problem;
 use crate::setup::{Node, Origin, Roles, Setup};
 use std::borrow::Cow;
 
-pub fn is_part(setup: &Setup) -> bool {
+pub(crate) fn is_part(setup: &Setup) -> bool {
     setup.has_note(|it| matches!(it, Problem::PartOfCluster { .. }))
 }
 
 /// A part with the usual number of brokers, so that a weak setting shows and a sound one doesn't
 /// look too high.
-pub fn with_usual_brokers(setup: &Setup) -> Cow<'_, Setup> {
+pub(crate) fn with_usual_brokers(setup: &Setup) -> Cow<'_, Setup> {
     if !is_part(setup) || setup.brokers().any(|node| !node.is_described) {
         return Cow::Borrowed(setup);
     }
@@ -27,7 +27,11 @@ pub fn with_usual_brokers(setup: &Setup) -> Cow<'_, Setup> {
 
 /// Whether the rest of the cluster could undo a finding. `origins` are those of the values behind
 /// it.
-pub fn may_undo(setup: &Setup, key: &Key, mut origins: impl Iterator<Item = Origin>) -> bool {
+pub(crate) fn may_undo(
+    setup: &Setup,
+    key: &Key,
+    mut origins: impl Iterator<Item = Origin>,
+) -> bool {
     let shows_broker = setup.brokers().any(|node| node.is_described);
     is_part(setup)
         && match key.cause {

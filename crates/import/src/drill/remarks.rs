@@ -14,7 +14,7 @@ use highwater_words::{Lang, texts};
 const RETRIES_ENOUGH: u64 = 100;
 const TIME_LIMIT_ENOUGH_MS: u64 = 30_000;
 
-pub fn of(findings: &[DrillFinding], changes: &Changes) -> Vec<DrillRemark> {
+pub(crate) fn of(findings: &[DrillFinding], changes: &Changes) -> Vec<DrillRemark> {
     let (cluster, files, t) = (changes.cluster, &changes.files, changes.files.texts);
     let is_found = |cause| findings.iter().any(|finding| finding.cause == cause);
     let those = |is: &dyn Fn(&Subject) -> bool| -> Vec<&Subject> {
@@ -60,7 +60,7 @@ pub fn of(findings: &[DrillFinding], changes: &Changes) -> Vec<DrillRemark> {
 }
 
 /// Controllers or ZooKeeper servers whose storage goes with their pods.
-pub fn of_storage(setup: &Setup, lang: Lang) -> impl Iterator<Item = DrillRemark> {
+pub(crate) fn of_storage(setup: &Setup, lang: Lang) -> impl Iterator<Item = DrillRemark> {
     let notes = setup.notes.iter().filter(|note| note.problem == Problem::EphemeralMetadata);
     notes.map(move |note| DrillRemark {
         message: note.message(&setup.files, lang),
@@ -70,7 +70,7 @@ pub fn of_storage(setup: &Setup, lang: Lang) -> impl Iterator<Item = DrillRemark
 
 /// If nothing in the files uses transactions, nothing stops for lack of their topic. It is still
 /// the first thing that their next user meets.
-pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> {
+pub(crate) fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> {
     let (cluster, files, role) = (changes.cluster, &changes.files, Role::Transactions);
     let (setup, brokers) = (cluster.setup, cluster.brokers.len());
     let factor = server_setting(setup, role.factor_setting());
@@ -100,7 +100,7 @@ pub fn without_transactions(changes: &Changes) -> Option<(String, DrillRemark)> 
     Some((t.no_transactions(&source, &brokers.to_string()), DrillRemark { message, changes }))
 }
 
-pub fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
+pub(crate) fn not_judged(cluster: &Cluster, lang: Lang) -> Vec<String> {
     let (t, setup) = (texts(lang).drill, cluster.setup);
     let has = |kind| setup.clients.iter().any(|it| it.kind == kind && it.origin != Origin::Assumed);
     let lacks = |role| cluster.subjects.iter().all(|subject| subject.role != role);

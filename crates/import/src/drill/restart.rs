@@ -2,7 +2,7 @@
 
 use super::cluster::{Cluster, Health, Placed};
 
-pub struct Groups {
+pub(crate) struct Groups {
     /// Each group may be down as a whole. They are few, but not always the fewest possible.
     pub together: Vec<Vec<usize>>,
     /// Brokers that stop something even alone.
@@ -11,7 +11,7 @@ pub struct Groups {
 
 /// Puts each running broker into the first group that can take it. A restart is a controlled
 /// shutdown, so it loses nothing with `acks=1`.
-pub fn groups(cluster: &Cluster) -> Groups {
+pub(crate) fn groups(cluster: &Cluster) -> Groups {
     let mut brokers = cluster.brokers.clone();
     brokers.retain(|broker| !cluster.is_down_now(*broker));
     // A rack's brokers usually share no partition.

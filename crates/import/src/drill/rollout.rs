@@ -14,7 +14,7 @@ const ROLES: [Role; 3] = [Role::Data, Role::Offsets, Role::Transactions];
 
 /// The risk of a difference between two setups that isn't on the list of safe edits. One line can
 /// reach several tools, so this compares what was read, and not what an edit was meant for.
-pub fn risk(old: &Setup, new: &Setup) -> Option<Risk> {
+pub(crate) fn risk(old: &Setup, new: &Setup) -> Option<Risk> {
     let nodes = old.cluster.deployment();
     if nodes.fragile != new.cluster.deployment().fragile {
         return Some(Risk::Of(Tool::WithoutVolume));
@@ -67,7 +67,7 @@ fn changed<'a>(old: &'a Settings, new: &'a Settings) -> impl Iterator<Item = &'s
 /// Whether `new` has the same nodes and topics, and no partition fares worse under any failure that
 /// a drill tries. That must hold for the topics that exist, which keep their replicas, and also
 /// once they have the replicas that the files ask for.
-pub fn is_safe(old: &Setup, new: &Setup) -> bool {
+pub(crate) fn is_safe(old: &Setup, new: &Setup) -> bool {
     let nodes = |setup: &Setup| {
         Vec::from_iter(setup.nodes.iter().map(|node| (node.id.value, node.roles.value)))
     };
@@ -95,7 +95,7 @@ pub fn is_safe(old: &Setup, new: &Setup) -> bool {
 
 /// Whether `new` raises a broker's replication factor above the known number of brokers. In a part
 /// of a cluster, so does a topic's.
-pub fn needs_unknown_brokers(old: &Setup, new: &Setup) -> bool {
+pub(crate) fn needs_unknown_brokers(old: &Setup, new: &Setup) -> bool {
     let is_too_wide = |(from, to): (&Topic, &Topic)| {
         let factor = to.replication_factor.value;
         factor > from.replication_factor.value && may_lack_brokers(old, factor.into())
@@ -119,7 +119,12 @@ fn may_lack_brokers(setup: &Setup, replicas: u64) -> bool {
 }
 
 /// The checks before a rollout that only the operator can make.
-pub fn checks(old: &Setup, new: &Setup, adds_replicas: bool, t: &DrillTexts) -> Vec<&'static str> {
+pub(crate) fn checks(
+    old: &Setup,
+    new: &Setup,
+    adds_replicas: bool,
+    t: &DrillTexts,
+) -> Vec<&'static str> {
     let restarts_all = old.cluster.deployment().tools.contains(&Tool::Compose)
         && old.nodes.len() > 1
         && changed_on_nodes(old, new).next().is_some();

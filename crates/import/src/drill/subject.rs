@@ -15,7 +15,7 @@ const INTERNAL_PARTITIONS: u32 = 50;
 
 /// What a topic is for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Role {
+pub(crate) enum Role {
     Data,
     Offsets,
     Transactions,
@@ -23,7 +23,7 @@ pub enum Role {
 
 impl Role {
     /// The setting that gives a new topic its number of replicas.
-    pub fn factor_setting(self) -> &'static str {
+    pub(crate) fn factor_setting(self) -> &'static str {
         match self {
             Role::Data => "default.replication.factor",
             Role::Offsets => "offsets.topic.replication.factor",
@@ -32,12 +32,12 @@ impl Role {
     }
 
     /// The same for its `min.insync.replicas`.
-    pub fn minimum_setting(self) -> &'static str {
+    pub(crate) fn minimum_setting(self) -> &'static str {
         if self == Role::Transactions { TRANSACTION_MIN_ISR } else { MIN_ISR }
     }
 }
 
-pub struct Subject<'a> {
+pub(crate) struct Subject<'a> {
     pub topic: Cow<'a, Topic>,
     pub role: Role,
     /// Its `min.insync.replicas`.
@@ -52,21 +52,21 @@ pub struct Subject<'a> {
 }
 
 impl Subject<'_> {
-    pub fn minimum(&self) -> usize {
+    pub(crate) fn minimum(&self) -> usize {
         self.minimum.number().map_or(1, |minimum| minimum as usize)
     }
 
-    pub fn is_unclean(&self) -> bool {
+    pub(crate) fn is_unclean(&self) -> bool {
         self.unclean.value.eq_ignore_ascii_case("true")
     }
 
     /// Whether it stands for the topics that will be created with the cluster's defaults.
-    pub fn is_default(&self) -> bool {
+    pub(crate) fn is_default(&self) -> bool {
         self.role == Role::Data && self.topic.origin == Origin::Assumed
     }
 }
 
-pub fn all(setup: &Setup) -> Vec<Subject<'_>> {
+pub(crate) fn all(setup: &Setup) -> Vec<Subject<'_>> {
     let defaults = [MIN_ISR, UNCLEAN].map(|name| server_setting(setup, name));
     let weak: Vec<&Client> = setup.clients.iter().filter(|client| is_weak(client)).collect();
     let internal = [Role::Offsets, Role::Transactions].map(|role| internal(setup, role));
@@ -141,20 +141,20 @@ fn has_no_coordinator(setup: &Setup) -> bool {
 }
 
 /// The brokers that `__consumer_offsets` needs, if the files show fewer but there may be more.
-pub fn brokers_for_groups(setup: &Setup) -> Option<u64> {
+pub(crate) fn brokers_for_groups(setup: &Setup) -> Option<u64> {
     let factor = server_setting(setup, Role::Offsets.factor_setting()).number()?;
     let is_open = setup.home.is_some() && !has_no_coordinator(setup);
     let is_strict = setup.kafka.value.features().offsets_topic_needs_its_replicas;
     (is_open && is_strict && factor > setup.brokers().count() as u64).then_some(factor)
 }
 
-pub fn is_weak(client: &Client) -> bool {
+pub(crate) fn is_weak(client: &Client) -> bool {
     client.settings.get("acks").is_some_and(|it| ["0", "1"].contains(&&*it.value))
 }
 
 /// The value that counts for the cluster. If the nodes differ, it is the worst: the highest, but
 /// the lowest of replication factors that are all possible, since any node may create the topic.
-pub fn server_setting(setup: &Setup, name: &'static str) -> Setting {
+pub(crate) fn server_setting(setup: &Setup, name: &'static str) -> Setting {
     let kafka = setup.kafka.value;
     // R6.14, R6.29
     let is_controllers =
@@ -184,7 +184,7 @@ pub fn server_setting(setup: &Setup, name: &'static str) -> Setting {
 }
 
 /// Kafka's own value for a server's factor, minimum or unclean elections.
-pub fn default_setting(setup: &Setup, name: &'static str) -> Setting {
+pub(crate) fn default_setting(setup: &Setup, name: &'static str) -> Setting {
     let value = match name {
         MIN_ISR | UNCLEAN => keys::find(name).map_or("", |key| setup.kafka.value.default_of(key)),
         TRANSACTION_MIN_ISR => "2",

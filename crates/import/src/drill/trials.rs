@@ -6,7 +6,7 @@ use super::subject::Role;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug)]
-pub struct Trial {
+pub(crate) struct Trial {
     pub when: When,
     /// The nodes that fail, in ascending order. Those that are down now stay down.
     pub nodes: Vec<usize>,
@@ -15,7 +15,7 @@ pub struct Trial {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Effect {
+pub(crate) struct Effect {
     pub stops: BTreeSet<Activity>,
     pub loses: bool,
     pub without_writes: u64,
@@ -24,7 +24,7 @@ pub struct Effect {
 
 /// What sets one finding apart from the others.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Key {
+pub(crate) struct Key {
     pub cause: Cause,
     pub when: When,
     pub role: Role,
@@ -34,7 +34,7 @@ pub struct Key {
 
 /// A partition that is counted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Member {
+pub(crate) enum Member {
     /// An index into [`Cluster::partitions`].
     Placed(usize),
     /// All partitions of this subject whose place is unknown.
@@ -43,7 +43,7 @@ pub enum Member {
 
 /// All that one cause does.
 #[derive(Default)]
-pub struct Tally {
+pub(crate) struct Tally {
     /// Indices of trials.
     pub trials: BTreeSet<usize>,
     pub members: BTreeSet<Member>,
@@ -54,11 +54,11 @@ pub struct Tally {
     pub target: Vec<usize>,
 }
 
-pub type Tallies = BTreeMap<Key, Tally>;
+pub(crate) type Tallies = BTreeMap<Key, Tally>;
 
 /// The state now, then the plan, then the failures: `down`, or else each node and each rack. The
 /// cluster is left as the plan makes it.
-pub fn run(cluster: &mut Cluster, mut down: Vec<usize>) -> (Vec<Trial>, Tallies) {
+pub(crate) fn run(cluster: &mut Cluster, mut down: Vec<usize>) -> (Vec<Trial>, Tallies) {
     let mut counter = Counter::default();
     counter.state(cluster, When::Now);
     if !cluster.setup.moves.is_empty() {
@@ -107,14 +107,14 @@ impl Effect {
 }
 
 impl Member {
-    pub fn subject(self, cluster: &Cluster) -> usize {
+    pub(crate) fn subject(self, cluster: &Cluster) -> usize {
         match self {
             Member::Placed(index) => cluster.partitions[index].subject,
             Member::Unplaced(subject) => subject,
         }
     }
 
-    pub fn count(self, cluster: &Cluster) -> u64 {
+    pub(crate) fn count(self, cluster: &Cluster) -> u64 {
         match self {
             Member::Placed(_) => 1,
             Member::Unplaced(subject) => cluster.subjects[subject].unplaced,

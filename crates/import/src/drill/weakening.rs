@@ -13,7 +13,7 @@ const RISKY: [(&str, &[&str]); 3] =
     [("acks", &["0"]), ("acks", &["0", "1"]), ("enable.idempotence", &["false"])];
 
 /// The setups have the same nodes and topics, or this is true.
-pub fn weakens(old: &Setup, new: &Setup) -> bool {
+pub(crate) fn weakens(old: &Setup, new: &Setup) -> bool {
     let of_node = |node: &Node| {
         new.node(node.id.value).is_none_or(|changed| {
             let falls = |name| is_weaker(&on_node(old, node, name), &on_node(new, changed, name));

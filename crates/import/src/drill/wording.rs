@@ -15,7 +15,7 @@ use std::collections::BTreeSet;
 /// Further topics, racks and runs of ids are left out of a sentence.
 const NAMED_MAX: usize = 8;
 
-pub struct Wording<'a> {
+pub(crate) struct Wording<'a> {
     cluster: &'a Cluster<'a>,
     pub texts: &'static DrillTexts,
     pub lang: Lang,
@@ -24,7 +24,7 @@ pub struct Wording<'a> {
 }
 
 impl<'a> Wording<'a> {
-    pub fn new(cluster: &'a Cluster<'a>, lang: Lang) -> Wording<'a> {
+    pub(crate) fn new(cluster: &'a Cluster<'a>, lang: Lang) -> Wording<'a> {
         let has = |role| cluster.subjects.iter().any(|subject| subject.role == role);
         let all = [
             (Activity::Writes, has(Role::Data)),
@@ -37,7 +37,7 @@ impl<'a> Wording<'a> {
         Wording { cluster, texts: texts(lang).drill, lang, judged }
     }
 
-    pub fn headline(
+    pub(crate) fn headline(
         &self,
         findings: &[DrillFinding],
         trials: &[Trial],
@@ -56,7 +56,7 @@ impl<'a> Wording<'a> {
     }
 
     /// `Kafka 4.1: 3 brokers, 3 controllers, 12 partitions`
-    pub fn setup(&self, has_open_nodes: bool) -> String {
+    pub(crate) fn setup(&self, has_open_nodes: bool) -> String {
         let (t, cluster) = (self.texts, self.cluster);
         let Sourced { value, origin } = cluster.setup.kafka;
         let version = match origin {
@@ -124,7 +124,7 @@ impl<'a> Wording<'a> {
     }
 
     /// `1..3, 7`
-    pub fn ids(&self, nodes: &[usize]) -> String {
+    fn ids(&self, nodes: &[usize]) -> String {
         shortened(ranges(self.cluster.ids(nodes)).split(',').map(str::to_owned), NAMED_MAX)
     }
 
@@ -163,7 +163,7 @@ impl<'a> Wording<'a> {
         }
     }
 
-    pub fn title(&self, key: &Key, effect: &Effect, trials: &[&Trial]) -> String {
+    pub(crate) fn title(&self, key: &Key, effect: &Effect, trials: &[&Trial]) -> String {
         let t = self.texts;
         match key.cause {
             Cause::StuckPlan => t.plan_is_stuck.to_owned(),
@@ -172,7 +172,7 @@ impl<'a> Wording<'a> {
         }
     }
 
-    pub fn reason(&self, key: &Key) -> String {
+    pub(crate) fn reason(&self, key: &Key) -> String {
         let (t, voters) = (self.texts, self.cluster.voters.len());
         let shape = [key.shape.0, key.shape.1].map(count);
         match key.cause {
@@ -191,7 +191,7 @@ impl<'a> Wording<'a> {
         }
     }
 
-    pub fn affected(&self, topics: &[DrillTopic]) -> Option<String> {
+    pub(crate) fn affected(&self, topics: &[DrillTopic]) -> Option<String> {
         let t = self.texts;
         let topic = |topic: &DrillTopic| match &*topic.name {
             "" => t.new_topics.to_owned(),
@@ -201,7 +201,7 @@ impl<'a> Wording<'a> {
     }
 
     /// What a pass covers and assumes. The last sentence holds for every setup.
-    pub fn covers(&self) -> Vec<String> {
+    pub(crate) fn covers(&self) -> Vec<String> {
         let (t, setup) = (self.texts, self.cluster.setup);
         let all = setup.topics.iter().map(|topic| &topic.settings).chain([&setup.cluster]);
         let tools: BTreeSet<_> = all.flat_map(|it| &it.deployment().tools).collect();
@@ -225,7 +225,7 @@ impl<'a> Wording<'a> {
         self.list(&Vec::from_iter(named.iter().map(String::as_str)))
     }
 
-    pub fn groups(&self, groups: &BTreeSet<&str>) -> Option<String> {
+    pub(crate) fn groups(&self, groups: &BTreeSet<&str>) -> Option<String> {
         let names = shortened(groups.iter().map(|name| format!("`{name}`")), NAMED_MAX);
         (!groups.is_empty()).then(|| self.texts.affected_groups(&names))
     }
@@ -235,7 +235,7 @@ impl<'a> Wording<'a> {
     }
 
     /// One sentence for the trials of a kind that stop and lose the same.
-    pub fn outcomes(&self, trials: &[Trial]) -> Vec<String> {
+    pub(crate) fn outcomes(&self, trials: &[Trial]) -> Vec<String> {
         let mut alike: Vec<Vec<&Trial>> = Vec::new();
         let result =
             |trial: &'_ Trial| (trial.when, trial.effect.loses, trial.effect.stops.clone());
@@ -258,7 +258,7 @@ impl<'a> Wording<'a> {
         alike.iter().map(outcome).collect()
     }
 
-    pub fn trial(&self, trial: &Trial) -> DrillTrial {
+    pub(crate) fn trial(&self, trial: &Trial) -> DrillTrial {
         let (cluster, effect) = (self.cluster, &trial.effect);
         let nodes = if trial.nodes.is_empty() { &cluster.down_now() } else { &trial.nodes };
         DrillTrial {
@@ -274,7 +274,11 @@ impl<'a> Wording<'a> {
         }
     }
 
-    pub fn restart(&self, Groups { together, never }: Groups, trials: &[Trial]) -> DrillRestart {
+    pub(crate) fn restart(
+        &self,
+        Groups { together, never }: Groups,
+        trials: &[Trial],
+    ) -> DrillRestart {
         let (t, cluster) = (self.texts, self.cluster);
         let named = |nodes: &[usize]| t.brokers_named(&nodes.len().to_string(), &self.ids(nodes));
         let mut sentences = Vec::new();

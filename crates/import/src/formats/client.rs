@@ -8,7 +8,7 @@ use crate::syntax::Entry;
 use highwater_scenario::keys;
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Library {
+pub(crate) enum Library {
     Java,
     Librdkafka,
 }
@@ -40,7 +40,7 @@ const IN_CODE: &[(&[&str], &str, &str)] = &[
 
 impl Library {
     /// Java, unless a name is librdkafka's alone.
-    pub fn of(entries: &[Entry]) -> Library {
+    pub(crate) fn of(entries: &[Entry]) -> Library {
         let is_own = |entry: &Entry| {
             let key = &*entry.key;
             [key, key.strip_prefix("topic.").unwrap_or(key)].iter().any(|key| {
@@ -57,7 +57,7 @@ impl Library {
         }
     }
 
-    pub fn java_name(self, key: &str) -> &str {
+    pub(crate) fn java_name(self, key: &str) -> &str {
         if self == Library::Java {
             return key;
         }
@@ -89,7 +89,7 @@ impl ClientKind {
     }
 }
 
-pub fn read(
+pub(crate) fn read(
     kind: ClientKind,
     library: Library,
     entries: &[Entry],
@@ -110,7 +110,7 @@ pub fn read(
 }
 
 /// What to write instead, if the text is a program that uses a known library.
-pub fn in_source_code(text: &str) -> Option<Problem> {
+pub(crate) fn in_source_code(text: &str) -> Option<Problem> {
     let code = || text.lines().filter(|line| !line.trim_start().starts_with('#'));
     let is_used = |marks: &[&str]| code().any(|line| marks.iter().any(|mark| line.contains(mark)));
     let (_, library, defaults) = IN_CODE.iter().find(|(marks, ..)| is_used(marks))?;

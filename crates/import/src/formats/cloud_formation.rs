@@ -14,7 +14,7 @@ const RUNNING_REVISION: &str = "CurrentBrokerSoftwareInfo.ConfigurationRevision"
 
 /// What all files say of MSK.
 #[derive(Default)]
-pub struct Stack {
+pub(crate) struct Stack {
     /// Each with its name in a template. What the tool prints has none.
     resources: Vec<(String, Yaml)>,
     /// The defaults of CloudFormation's parameters, by what refers to them: `${Name}`.
@@ -23,7 +23,7 @@ pub struct Stack {
 
 impl Stack {
     /// False if the documents have nothing of MSK's.
-    pub fn add(&mut self, documents: &[Yaml]) -> bool {
+    pub(crate) fn add(&mut self, documents: &[Yaml]) -> bool {
         let found: Vec<_> = documents.iter().flat_map(resources).collect();
         let parameters =
             documents.iter().filter(|_| !found.is_empty()).filter_map(|it| it.get("Parameters"));
@@ -61,7 +61,7 @@ fn resources(document: &Yaml) -> Vec<(String, Yaml)> {
     all.filter(is_own).map(|(name, map)| (name.to_owned(), map.clone())).collect()
 }
 
-pub fn read(stack: &Stack, reader: &mut Reader) {
+pub(crate) fn read(stack: &Stack, reader: &mut Reader) {
     let configuration = |resource: &Yaml| {
         let text = resource.entry_at("ServerProperties")?;
         // The API returns it in Base64, on one line.

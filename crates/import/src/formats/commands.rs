@@ -14,7 +14,7 @@ use crate::syntax::{Entry, find};
 const WITH_VALUE: &str = "GMtpbzoDKkHdFXcfsrm";
 
 /// False if the text has no such call.
-pub fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
+pub(crate) fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
     let mut found = create_topics(text, start, &[], reader);
     for call in shell::calls(text, start, &["kcat", "kafkacat"]) {
         found |= kcat(&call, reader);
@@ -26,7 +26,7 @@ pub fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
 }
 
 /// The same for a container's command, which has the container's variables.
-pub fn read_in_container(text: &str, start: Place, given: &[Entry], reader: &mut Reader) {
+pub(crate) fn read_in_container(text: &str, start: Place, given: &[Entry], reader: &mut Reader) {
     create_topics(text, start, given, reader);
     let mentions = deciding::find(text, start).into_iter();
     reader.account_for(&Vec::from_iter(mentions.map(|it| shell::assigned(it, given))));

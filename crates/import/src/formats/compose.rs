@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 
 const COMMANDS: [&str; 2] = ["entrypoint", "command"];
 
-pub fn is_compose(document: &Yaml) -> bool {
+pub(crate) fn is_compose(document: &Yaml) -> bool {
     !services(document).is_empty() || !includes(document).is_empty()
 }
 
@@ -78,7 +78,7 @@ fn included_variables(document: &Yaml) -> Vec<(Entry, Entry)> {
 }
 
 /// The properties and the scripts that its services mount. Scripts count only in Kafka's images.
-pub fn mounted(document: &Yaml) -> Vec<String> {
+pub(crate) fn mounted(document: &Yaml) -> Vec<String> {
     let fill =
         |it: &Entry| it.with_value(&placeholders::fill(&it.value, Dialect::Compose, &|_| None));
     let of_service = |(name, service): &(String, Yaml)| {
@@ -95,7 +95,7 @@ pub fn mounted(document: &Yaml) -> Vec<String> {
 }
 
 /// The files that Compose reads for this one, as it names them.
-pub fn references(document: &Yaml) -> Vec<String> {
+pub(crate) fn references(document: &Yaml) -> Vec<String> {
     let of_service = |(_, service): &(String, Yaml)| {
         let files = paths_in(service.get("env_file")).chain(service.at("extends.file"));
         files.filter_map(Yaml::text).map(str::to_owned).collect::<Vec<_>>()
@@ -108,13 +108,13 @@ pub fn references(document: &Yaml) -> Vec<String> {
 }
 
 /// The names of the services, each with whether it stands by itself or changes another file's.
-pub fn names(document: &Yaml) -> impl Iterator<Item = (String, bool)> {
+pub(crate) fn names(document: &Yaml) -> impl Iterator<Item = (String, bool)> {
     let is_whole =
         |it: &Yaml| ["image", "build", "extends"].iter().any(|key| it.get(key).is_some());
     services(document).iter().map(move |(name, service)| (name.clone(), is_whole(service)))
 }
 
-pub fn read(
+pub(crate) fn read(
     documents: &[Yaml],
     variables: &[(usize, Vec<Entry>)],
     mounted: &[(usize, String)],

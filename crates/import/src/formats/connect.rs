@@ -5,12 +5,12 @@ use crate::reader::Reader;
 use crate::setup::Origin;
 use crate::syntax::{Entry, find};
 
-pub const DEBEZIUM: &str = "debezium/connect";
+pub(crate) const DEBEZIUM: &str = "debezium/connect";
 /// Each with its number of partitions, from `DistributedConfig`.
 const TOPICS: [(&str, &str); 3] = [("offset", "25"), ("config", "1"), ("status", "5")];
 
 /// Adds those whose replicas a worker's settings name. False if there is none.
-pub fn topics(entries: &[Entry], reader: &mut Reader) -> bool {
+pub(crate) fn topics(entries: &[Entry], reader: &mut Reader) -> bool {
     let mut found = false;
     for (kind, partitions) in TOPICS {
         let setting = |name: &str| find(entries, &format!("{kind}.storage.{name}"));
@@ -25,7 +25,7 @@ pub fn topics(entries: &[Entry], reader: &mut Reader) -> bool {
 }
 
 /// Debezium's image has Kafka's `connect-distributed.properties`, with one replica for each topic.
-pub fn topics_of_debezium(image: &Entry, variables: &[Entry], reader: &mut Reader) {
+pub(crate) fn topics_of_debezium(image: &Entry, variables: &[Entry], reader: &mut Reader) {
     for (kind, partitions) in TOPICS {
         let start = format!("{}_STORAGE", kind.to_ascii_uppercase());
         if find(variables, &format!("CONNECT_{start}_REPLICATION_FACTOR")).is_some() {

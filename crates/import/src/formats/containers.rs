@@ -5,7 +5,7 @@ mod start;
 mod surroundings;
 mod zookeeper;
 
-pub use service::{Mounted, Service, Volume, command};
+pub(crate) use service::{Mounted, Service, Volume, command};
 
 use super::image::{self, Defaults, Image};
 use super::server::{self, Server};
@@ -39,7 +39,7 @@ struct Kafka<'a> {
 }
 
 /// False if the services say nothing about Kafka.
-pub fn read(services: &[Service], reader: &mut Reader) -> bool {
+pub(crate) fn read(services: &[Service], reader: &mut Reader) -> bool {
     let before = reader.topics.len();
     let guests = guests(services);
     let is_node = |service: &Service| service.is_node() && !guests.contains(&service.name);
@@ -86,7 +86,7 @@ pub fn read(services: &[Service], reader: &mut Reader) -> bool {
 }
 
 /// The names of the services that look like nodes only because they share a node's variables.
-pub fn guests(services: &[Service]) -> Vec<String> {
+pub(crate) fn guests(services: &[Service]) -> Vec<String> {
     let all: Vec<Kafka> = services.iter().filter_map(Kafka::of).collect();
     let guests = all.iter().filter(|it| !it.is_certain() && all.iter().any(|host| it.shares(host)));
     guests.map(|it| it.service.name.clone()).collect()

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 const LINE_MAX: usize = 2_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Kind {
+pub(crate) enum Kind {
     Replicas,
     Minimum,
     Acks,
@@ -17,7 +17,7 @@ pub enum Kind {
 }
 
 /// Whether a deciding value is unknown, or lets one failure do harm in a cluster of three.
-pub fn is_open(entry: &Entry) -> bool {
+pub(crate) fn is_open(entry: &Entry) -> bool {
     match (kind(&entry.key), entry.value.parse::<i32>()) {
         (None, _) => false,
         (Some(Kind::Replicas | Kind::Brokers), Ok(count)) => (1..=2).contains(&count),
@@ -29,7 +29,7 @@ pub fn is_open(entry: &Entry) -> bool {
 }
 
 /// The variables on which deciding values of some files depend, also through other variables.
-pub fn variables<'a>(texts: impl Iterator<Item = &'a str>) -> BTreeSet<&'a str> {
+pub(crate) fn variables<'a>(texts: impl Iterator<Item = &'a str>) -> BTreeSet<&'a str> {
     const PARTS: [&str; 6] =
         ["replicas", "minisr", "voters", "roles", "serverproperties", "perzone"];
     let uses: Vec<(&str, &str)> = texts.flat_map(variables::uses).collect();
@@ -46,12 +46,12 @@ pub fn variables<'a>(texts: impl Iterator<Item = &'a str>) -> BTreeSet<&'a str> 
 }
 
 /// The names before an `=` or a `:`, outside comments.
-pub fn assigned(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn assigned(text: &str) -> impl Iterator<Item = &str> {
     let lines = text.lines().filter(|it| !it.trim_start().starts_with('#') && it.len() <= LINE_MAX);
     lines.flat_map(|line| line.match_indices([':', '=']).map(|(at, _)| pair(line, at).0))
 }
 
-pub fn kind(key: &str) -> Option<Kind> {
+pub(crate) fn kind(key: &str) -> Option<Kind> {
     let (name, word) = (letters(key), key.rsplit(['.', '_', '-']).next().map(letters));
     // Not `callbacks` or `stacks`.
     let is_acks = word.is_some_and(|it| it == "acks") || name.ends_with("requiredacks");
@@ -67,7 +67,7 @@ pub fn kind(key: &str) -> Option<Kind> {
 
 /// The pairs with a wanted key, in the forms `key=value`, `key: value` and `--key value`, and a
 /// container's variables.
-pub fn pairs(text: &str, start: Place, is_wanted: fn(&str) -> bool) -> Vec<Entry> {
+pub(crate) fn pairs(text: &str, start: Place, is_wanted: fn(&str) -> bool) -> Vec<Entry> {
     let (mut found, mut named) = (Vec::new(), None);
     for (place, text) in lines(text, start).map(|(place, line)| (place, line.trim_start())) {
         let only_prints = text.starts_with("echo ") && !text.contains(['>', '|', '&', ';']);
@@ -93,7 +93,7 @@ pub fn pairs(text: &str, start: Place, is_wanted: fn(&str) -> bool) -> Vec<Entry
 }
 
 /// The deciding settings in a text.
-pub fn find(text: &str, start: Place) -> Vec<Entry> {
+pub(crate) fn find(text: &str, start: Place) -> Vec<Entry> {
     let mut found = pairs(text, start, |key| kind(key).is_some());
     let of_rpk = shell::calls(text, start, &["rpk"]).into_iter();
     for call in of_rpk.filter(|call| call.iter().any(|word| word.text == "create")) {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 /// The servers that one of them knows, by their ids. A standalone server knows none.
 #[derive(Clone)]
-pub struct Ensemble {
+pub(crate) struct Ensemble {
     members: BTreeMap<u32, Member>,
     /// Whether groups or weights decide which servers form a majority.
     pub has_weights: bool,
@@ -25,7 +25,7 @@ struct Member {
 
 impl Ensemble {
     /// From `server.1=a:2888:3888;2181 server.2=...`, or from `a:2888:3888;b:2888:3888`.
-    pub fn of_list(list: &str, place: Place) -> Ensemble {
+    pub(crate) fn of_list(list: &str, place: Place) -> Ensemble {
         let member = |(number, text): (u32, &str)| {
             let (key, address) = text.split_once('=').unwrap_or(("", text));
             // Bitnami's image takes the id after `::`.
@@ -45,7 +45,7 @@ impl Ensemble {
     }
 
     /// From a file such as `zoo.cfg`, or the output of `zkCli.sh config`. `None` for other files.
-    pub fn of_file(text: &str, place: Place) -> Option<Ensemble> {
+    pub(crate) fn of_file(text: &str, place: Place) -> Option<Ensemble> {
         let pairs = || text.lines().filter_map(|line| line.split_once('='));
         let is_member = |(key, _): &(&str, &str)| {
             key.trim().strip_prefix("server.").is_some_and(|id| id.parse::<u32>().is_ok())
@@ -60,31 +60,31 @@ impl Ensemble {
         (!ensemble.is_standalone() || is_standalone).then_some(ensemble)
     }
 
-    pub fn is_standalone(&self) -> bool {
+    pub(crate) fn is_standalone(&self) -> bool {
         self.members.is_empty()
     }
 
-    pub fn hosts(&self) -> impl Iterator<Item = &str> + Clone {
+    pub(crate) fn hosts(&self) -> impl Iterator<Item = &str> + Clone {
         self.members.values().map(|member| &*member.host)
     }
 
-    pub fn host_of(&self, id: u32) -> Option<&str> {
+    pub(crate) fn host_of(&self, id: u32) -> Option<&str> {
         Some(&self.members.get(&id)?.host)
     }
 
     /// Whether it has servers, and none of its voters may fail. An observer doesn't vote.
-    pub fn has_no_spare(&self) -> bool {
+    pub(crate) fn has_no_spare(&self) -> bool {
         (1..ENOUGH).contains(&self.members.values().filter(|it| it.votes).count())
     }
 
     /// Whether each server has an address of its own.
-    pub fn is_distinct(&self) -> bool {
+    pub(crate) fn is_distinct(&self) -> bool {
         let all = Vec::from_iter(self.members.values().map(|it| (&it.host, &it.ports[0])));
         (1..all.len()).all(|at| !all[..at].contains(&all[at]))
     }
 
     /// A server may call itself `0.0.0.0`.
-    pub fn agrees_with(&self, other: &Ensemble) -> bool {
+    pub(crate) fn agrees_with(&self, other: &Ensemble) -> bool {
         let is_same = |(one, other): (&Member, &Member)| {
             let is_local = [one, other].iter().any(|it| LOCAL.contains(&&*it.host));
             (one.host == other.host || is_local)

@@ -8,7 +8,7 @@ use crate::syntax::lines;
 use std::collections::BTreeSet;
 
 /// False if the text has no row of such a table.
-pub fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
+pub(crate) fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
     let (mut has_groups, mut consumers) = (None, BTreeSet::new());
     for (place, line) in lines(text, start) {
         let cells: Vec<&str> = line.split_whitespace().take(8).collect();

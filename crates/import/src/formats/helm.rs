@@ -79,7 +79,7 @@ enum Chart {
 }
 
 /// The key of the chart's own value for a setting, up to version 23.
-pub fn value_until_23(setting: &str) -> Option<&'static str> {
+pub(crate) fn value_until_23(setting: &str) -> Option<&'static str> {
     SETTINGS_UNTIL_23.iter().find(|(_, name)| *name == setting).map(|(key, _)| *key)
 }
 
@@ -127,7 +127,7 @@ impl Chart {
 
 /// What all files say of one installation.
 #[derive(Default)]
-pub struct Release {
+pub(crate) struct Release {
     values: Vec<Entry>,
     /// The pairs of `--set` as they are written. They win over `values`.
     set: Vec<(String, Place)>,
@@ -149,13 +149,13 @@ fn of_any_group(key: &str) -> &str {
 }
 
 /// Such as `values.yaml`, `values-prod.yaml` and `prod.values.yml`.
-pub fn is_values_file(name: &str) -> bool {
+pub(crate) fn is_values_file(name: &str) -> bool {
     paths::base(name).contains("values") && (name.ends_with(".yaml") || name.ends_with(".yml"))
 }
 
 impl Release {
     /// False if the entries aren't this chart's. They may be those of a chart that includes it.
-    pub fn add_values(&mut self, entries: Vec<Entry>, input: &Input) -> bool {
+    pub(crate) fn add_values(&mut self, entries: Vec<Entry>, input: &Input) -> bool {
         let included = below(&entries, "kafka.");
         let names_kafka =
             [input.name, input.text].iter().any(|it| it.to_lowercase().contains("kafka"));
@@ -176,13 +176,13 @@ impl Release {
     }
 
     /// The files that the command names, and the one with the version of an included chart.
-    pub fn references(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn references(&self) -> impl Iterator<Item = String> {
         let parent = self.is_included.then(|| "Chart.yaml".to_owned());
         self.files.iter().map(|file| file.value.clone()).chain(parent)
     }
 
     /// False if the text doesn't install the chart.
-    pub fn add_command(&mut self, text: &str, start: Place) -> bool {
+    pub(crate) fn add_command(&mut self, text: &str, start: Place) -> bool {
         let is_chart = |word: &shell::Word| {
             word.text.contains("bitnami") && word.text.ends_with("/kafka")
                 || text.contains("bitnami") && archive_version(word).is_some()
@@ -274,7 +274,7 @@ fn is_chart(values: &[Entry], names_kafka: bool) -> bool {
     }
 }
 
-pub fn read(release: Release, reader: &mut Reader) {
+pub(crate) fn read(release: Release, reader: &mut Reader) {
     let Some(place) = release.place else { return };
     release.unread.iter().for_each(|it| reader.not_followed(it.place, &it.key));
     // One pasted file of values can have any name.

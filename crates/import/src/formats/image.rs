@@ -6,7 +6,7 @@ use crate::release::numbers;
 use crate::spelling::{known, setting, variable};
 use crate::syntax::{Entry, find};
 
-pub struct Image {
+pub(crate) struct Image {
     /// The ends of its names in registries. The first one is for messages.
     pub names: &'static [&'static str],
     pub prefix: &'static str,
@@ -22,7 +22,7 @@ pub struct Image {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Defaults {
+pub(crate) enum Defaults {
     None,
     /// Those of the `server.properties` that Kafka ships.
     Shipped,
@@ -32,7 +32,7 @@ pub enum Defaults {
 }
 
 /// Where Kafka's `config/server.properties` differs from Kafka's own defaults.
-pub const SHIPPED: &[(&str, &str)] = &[
+pub(crate) const SHIPPED: &[(&str, &str)] = &[
     ("offsets.topic.replication.factor", "1"),
     ("transaction.state.log.replication.factor", "1"),
     ("transaction.state.log.min.isr", "1"),
@@ -65,7 +65,7 @@ const CONFLUENT_LOCAL: Image = Image {
     kafka_version: in_confluent_platform,
     ..image(&["confluent-local"], Defaults::SingleNode)
 };
-pub const BITNAMI: Image = Image {
+pub(crate) const BITNAMI: Image = Image {
     data: "/bitnami/kafka/data",
     prefix: "KAFKA_CFG_",
     ..image(&["bitnami/kafka", "bitnamilegacy/kafka", "bitnami-kafka"], Defaults::Shipped)
@@ -86,9 +86,9 @@ const DEBEZIUM: Image = Image {
 };
 
 /// For any other image whose variables are those of a broker.
-pub const OTHER: Image =
+pub(crate) const OTHER: Image =
     Image { kafka_version: |_| None, topics: WURSTMEISTER.topics, ..image(&[""], Defaults::None) };
-pub const OTHER_LIKE_BITNAMI: Image = Image { prefix: "KAFKA_CFG_", ..OTHER };
+pub(crate) const OTHER_LIKE_BITNAMI: Image = Image { prefix: "KAFKA_CFG_", ..OTHER };
 
 /// The settings that Bitnami's image also takes without `CFG_`, as far as they are read here.
 const BITNAMI_ALIASES: &str = "advertised.listeners listeners broker.id node.id process.roles \
@@ -156,31 +156,31 @@ fn split(reference: &str) -> (&str, &str) {
     colon.map_or((reference, ""), |at| (&reference[..at], &reference[at + 1..]))
 }
 
-pub fn is_zookeeper(reference: &str) -> bool {
+pub(crate) fn is_zookeeper(reference: &str) -> bool {
     ["zookeeper", "k8szk"].iter().any(|end| repository(reference).ends_with(end))
 }
 
 /// A reference without its tag.
-pub fn repository(reference: &str) -> &str {
+pub(crate) fn repository(reference: &str) -> &str {
     split(reference).0
 }
 
 impl Image {
     /// The image of a reference, and its tag.
-    pub fn find(reference: &str) -> Option<(&'static Image, &str)> {
+    pub(crate) fn find(reference: &str) -> Option<(&'static Image, &str)> {
         let (path, tag) = split(reference);
         let path = path.to_ascii_lowercase();
         let is_named = |name: &&str| path == **name || path.ends_with(&format!("/{name}"));
         Some((IMAGES.into_iter().find(|image| image.names.iter().any(is_named))?, tag))
     }
 
-    pub fn kafka_version(&self, tag: &str) -> Option<String> {
+    pub(crate) fn kafka_version(&self, tag: &str) -> Option<String> {
         let version = (self.kafka_version)(tag.trim_start_matches('v'))?;
         version.starts_with(|c: char| c.is_ascii_digit()).then_some(version)
     }
 
     /// The variables that become settings, under the settings' names.
-    pub fn settings(&self, variables: &[Entry]) -> Vec<Entry> {
+    pub(crate) fn settings(&self, variables: &[Entry]) -> Vec<Entry> {
         let named = |prefix: &'static str| {
             let variables = variables.iter().filter(|entry| !OF_SCRIPTS.contains(&&*entry.key));
             variables.filter_map(move |it| Some(it.renamed(&setting(it.key.strip_prefix(prefix)?))))
@@ -191,7 +191,7 @@ impl Image {
     }
 
     /// What its script sets, whatever the other variables say. `image` is the reference.
-    pub fn own_settings(&self, variables: &[Entry], image: &Entry) -> Vec<Entry> {
+    pub(crate) fn own_settings(&self, variables: &[Entry], image: &Entry) -> Vec<Entry> {
         match self.names == DEBEZIUM.names {
             true => of_debezium(variables, image, split(&image.value).1),
             false => Vec::new(),
@@ -199,7 +199,7 @@ impl Image {
     }
 
     /// Whether its script reads the settings at this path. Confluent's writes its own file.
-    pub fn takes_file(&self, path: &str) -> bool {
+    pub(crate) fn takes_file(&self, path: &str) -> bool {
         let folders: &[&str] = match self.names {
             [""] => return true,
             names if names == APACHE.names => &["/mnt/shared/config"],
@@ -210,7 +210,7 @@ impl Image {
     }
 
     /// Whether its script makes each controller a quorum of its own.
-    pub fn is_standalone(&self, tag: &str) -> bool {
+    pub(crate) fn is_standalone(&self, tag: &str) -> bool {
         let mut numbers = tag.split(['.', '-']).map(|it| it.parse().unwrap_or(u16::MAX));
         self.names == DEBEZIUM.names && (numbers.next(), numbers.next()) >= (Some(3), Some(4))
     }
@@ -220,7 +220,7 @@ impl Image {
     }
 
     /// Notes variables that name a setting in another image's way.
-    pub fn check(&self, variables: &[Entry], reader: &mut Reader) {
+    pub(crate) fn check(&self, variables: &[Entry], reader: &mut Reader) {
         for entry in variables {
             let upper = entry.key.to_ascii_uppercase();
             let rest = upper.strip_prefix(BITNAMI.prefix).or(upper.strip_prefix("KAFKA_"));

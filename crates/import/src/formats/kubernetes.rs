@@ -25,7 +25,7 @@ const PASSING: [&str; 4] = ["emptyDir", "configMap", "secret", "projected"];
 const VALUE_MAX: usize = 1_000;
 
 /// The resources in a document, which may be a list that `kubectl` printed.
-pub fn resources(document: &Yaml) -> Vec<Yaml> {
+pub(crate) fn resources(document: &Yaml) -> Vec<Yaml> {
     let all = document.get("items").map_or(std::slice::from_ref(document), Yaml::items);
     let is_own = |resource: &&Yaml| {
         pod_of(resource).is_some() || is_map(resource) || pod_service(resource).is_some()
@@ -50,7 +50,7 @@ fn pod_of(resource: &Yaml) -> Option<&Yaml> {
 }
 
 /// False if the resources say nothing about Kafka.
-pub fn read(resources: &[Yaml], reader: &mut Reader) -> bool {
+pub(crate) fn read(resources: &[Yaml], reader: &mut Reader) -> bool {
     let all: Vec<&Yaml> = resources.iter().filter(|it| is_map(it)).collect();
     let (mut services, mut beside_nodes, mut unused) = (Vec::new(), Vec::new(), all.clone());
     for (resource, pod) in resources.iter().filter_map(|it| Some((it, pod_of(it)?))) {
@@ -95,7 +95,7 @@ pub fn read(resources: &[Yaml], reader: &mut Reader) -> bool {
 }
 
 /// What keeps pods on their old settings, among the entries of a StatefulSet's `updateStrategy`.
-pub fn hold_of_strategy(strategy: &[Entry]) -> Option<&'static str> {
+pub(crate) fn hold_of_strategy(strategy: &[Entry]) -> Option<&'static str> {
     let value = |key| find(strategy, key).map(|it| &*it.value).filter(|it| !it.is_empty());
     match (value("type"), value("rollingUpdate.partition")) {
         (Some("OnDelete"), _) => Some("OnDelete"),

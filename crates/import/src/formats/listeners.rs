@@ -5,7 +5,7 @@ use crate::setup::Listener;
 use crate::syntax::{Entry, find};
 
 /// `ports` are those that its container publishes, as in `127.0.0.1:19092-19093:9092-9093/tcp`.
-pub fn read(entries: &[Entry], ports: &[String]) -> Vec<Listener> {
+pub(crate) fn read(entries: &[Entry], ports: &[String]) -> Vec<Listener> {
     let given = |key| find(entries, key).map(|it| &*it.value).filter(|it| !it.is_empty());
     let items = |key| list(given(key).unwrap_or_default());
     let host = given("advertised.host.name").unwrap_or_default();

@@ -8,7 +8,7 @@ use crate::syntax::{Entry, lines};
 use std::borrow::Cow;
 
 /// More replicas than this are an error in the listing.
-pub const REPLICAS_MAX: usize = 100;
+const REPLICAS_MAX: usize = 100;
 
 /// A label comes before any other that it ends with.
 const LABELS: [&str; 20] = [
@@ -74,7 +74,7 @@ impl<'a> Fields<'a> {
 }
 
 /// False if no line of the text is part of a listing.
-pub fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
+pub(crate) fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
     let (mut found, mut unreadable, mut form) = (false, Vec::new(), None);
     let text = &unwrapped(text);
     let lines = lines(text, start).filter(|(_, line)| !line.trim_start().starts_with('#'));
@@ -201,7 +201,7 @@ fn partition(fields: &Fields, place: Place, reader: &mut Reader) -> Option<()> {
     Some(())
 }
 
-pub fn is_assignment(ids: &[u32]) -> bool {
+pub(crate) fn is_assignment(ids: &[u32]) -> bool {
     (1..=REPLICAS_MAX).contains(&ids.len())
         && (1..ids.len()).all(|at| !ids[..at].contains(&ids[at]))
 }

@@ -14,7 +14,7 @@ const HEADINGS: [(&str, Option<ClientKind>); 3] = [
 ];
 
 /// False if the text has no such settings.
-pub fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
+pub(crate) fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
     let (mut lines, mut found) = (lines(text, start).peekable(), false);
     let mut version = None;
     while let Some((place, line)) = lines.next() {

@@ -14,7 +14,7 @@ const NAME: &str = "Amazon MSK";
 const EXPRESS: [(&str, &str); 3] =
     [("default.replication.factor", "3"), (MIN_ISR, "2"), (UNCLEAN, "false")];
 
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub name: String,
     pub place: Place,
     pub version: Option<Entry>,
@@ -31,13 +31,13 @@ pub struct Cluster {
 
 /// Its `server.properties`.
 #[derive(Clone)]
-pub struct Configuration {
+pub(crate) struct Configuration {
     pub text: Entry,
     pub entries: Vec<Entry>,
 }
 
 /// `spare` are the configurations of no cluster.
-pub fn read(
+pub(crate) fn read(
     clusters: &[Cluster],
     spare: Vec<Configuration>,
     notation: Notation,

@@ -34,14 +34,14 @@ const NO_PROPERTIES: [&str; 8] =
     [".json", ".sh", ".toml", ".xml", ".hcl", ".j2", ".ini", ".service"];
 
 /// Whether a text has sections or blocks, or its name says that it is something else.
-pub fn is_no_properties(name: &str, text: &str) -> bool {
+pub(crate) fn is_no_properties(name: &str, text: &str) -> bool {
     let opens = |line: &str| line.trim_end().ends_with('{') && !line.trim_start().starts_with('#');
     NO_PROPERTIES.iter().any(|end| name.ends_with(end))
         || text.lines().any(|line| opens(line) || line.trim() == "spec:")
 }
 
 /// Why a file that no reader takes isn't read.
-pub fn problem(name: &str, text: &str, is_nested: bool) -> Problem {
+pub(crate) fn problem(name: &str, text: &str, is_nested: bool) -> Problem {
     let is_own = |(_, ends, marks): &&(&str, &[&str], &[&str])| {
         ends.iter().any(|end| name.ends_with(end)) || marks.iter().any(|mark| text.contains(mark))
     };
@@ -57,7 +57,7 @@ pub fn problem(name: &str, text: &str, is_nested: bool) -> Problem {
 }
 
 /// Whether it is among a Helm chart's templates, or has their statements.
-pub fn is_template(name: &str, text: &str) -> bool {
+pub(crate) fn is_template(name: &str, text: &str) -> bool {
     let is_statement = |line: &str| line.trim_start().starts_with("{{");
     let is_there = paths::folder(name).split('/').any(|folder| folder == "templates");
     text.lines().any(is_statement) || is_there && text.contains("{{")
@@ -69,7 +69,7 @@ fn is_helms(text: &str) -> bool {
 }
 
 /// Whether a file only shows which variables there are.
-pub fn is_example(name: &str) -> bool {
+pub(crate) fn is_example(name: &str) -> bool {
     let name = paths::base(name);
     name.contains(".env")
         && ["example", "sample", "template", "dist"].iter().any(|it| name.contains(it))
@@ -77,7 +77,7 @@ pub fn is_example(name: &str) -> bool {
 
 /// Whether values are for another chart: a command gives them to one from a repository, or they
 /// have the name of a well-known one with a `controller` or a `broker`.
-pub fn is_of_other_chart(Input { name, text }: Input, all: &[Input]) -> bool {
+pub(crate) fn is_of_other_chart(Input { name, text }: Input, all: &[Input]) -> bool {
     const CHARTS: [&str; 7] = ["nginx", "haproxy", "csi", "metallb", "jenkins", "pulsar", "druid"];
     let (folder, base) = (paths::folder(name), paths::base(name));
     let own = if base.starts_with("values.y") { paths::base(&folder) } else { base };
@@ -94,7 +94,7 @@ pub fn is_of_other_chart(Input { name, text }: Input, all: &[Input]) -> bool {
 }
 
 /// Whether a file is about Kafka at all.
-pub fn mentions_kafka(name: &str, text: &str) -> bool {
+pub(crate) fn mentions_kafka(name: &str, text: &str) -> bool {
     let has = |text: &str| {
         let text = text.to_ascii_lowercase();
         [
@@ -115,7 +115,7 @@ pub fn mentions_kafka(name: &str, text: &str) -> bool {
 
 /// What a file that wasn't read means for a drill.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Weight {
+pub(crate) enum Weight {
     Mention,
     /// It has replicas or `acks`, and only safe ones.
     Safe,
@@ -124,7 +124,7 @@ pub enum Weight {
 }
 
 /// With `has_only_tools`, its containers were read, and none is a node.
-pub fn weight(text: &str, has_only_tools: bool) -> Weight {
+pub(crate) fn weight(text: &str, has_only_tools: bool) -> Weight {
     let lines: Vec<&str> = text.lines().collect();
     let is_cluster = |(index, written): (usize, &&str)| {
         let line = written.trim().trim_start_matches("- ").replace(['"', '\''], "");
@@ -162,7 +162,7 @@ pub fn weight(text: &str, has_only_tools: bool) -> Weight {
 }
 
 /// Whether a file has the lessons of Highwater's own page, or its texts, which begin with a hash.
-pub fn is_of_page(name: &str, text: &str) -> bool {
+pub(crate) fn is_of_page(name: &str, text: &str) -> bool {
     let Some(stem) = paths::base(name).strip_suffix(".txt") else { return false };
     let is_hash = |line: &str| line.len() == 16 && line.bytes().all(|it| it.is_ascii_hexdigit());
     match highwater_words::Lang::ALL.iter().find_map(|(_, tag)| stem.strip_suffix(tag)) {

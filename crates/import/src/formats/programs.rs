@@ -12,7 +12,7 @@ const SCHEMAS: &str = "SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR";
 const JAVA_ACKS: [&str; 2] = ["SPRING_KAFKA_PRODUCER_ACKS", "CONNECT_PRODUCER_ACKS"];
 
 /// The nodes must have been read.
-pub fn read(image: Option<&Entry>, variables: &[Entry], reader: &mut Reader) {
+pub(crate) fn read(image: Option<&Entry>, variables: &[Entry], reader: &mut Reader) {
     let nodes = reader.nodes.len() + reader.unnumbered.len();
     let of_connect = below(variables, "CONNECT_").into_iter();
     connect::topics(&Vec::from_iter(of_connect.map(|it| it.renamed(&setting(&it.key)))), reader);

@@ -15,7 +15,7 @@ use crate::syntax::{Entry, find};
 const OF_FRAMEWORKS: [&str; 3] = ["key.converter", "connector.class", "application.id"];
 
 /// False if the entries aren't Kafka's.
-pub fn read(entries: &[Entry], reader: &mut Reader) -> bool {
+pub(crate) fn read(entries: &[Entry], reader: &mut Reader) -> bool {
     if connect::topics(entries, reader) {
         return true;
     }
@@ -56,7 +56,7 @@ pub fn read(entries: &[Entry], reader: &mut Reader) -> bool {
 }
 
 /// A file without an id or roles holds for every node.
-pub fn read_server(entries: &[Entry], first: &Entry, reader: &mut Reader) {
+pub(crate) fn read_server(entries: &[Entry], first: &Entry, reader: &mut Reader) {
     let mut server = Server::read(entries, &str::to_owned, reader);
     reader.settings_are_at(first.place, Notation::Properties);
     reader.cluster.deployed_by(Tool::Properties);

@@ -8,7 +8,7 @@ use crate::syntax::placeholders::{self, Dialect};
 use crate::syntax::{Entry, find};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const SMALLRYE: &str = "SmallRye";
+pub(crate) const SMALLRYE: &str = "SmallRye";
 const CONNECTOR: &str = "smallrye-kafka";
 const SIDES: [(&str, ClientKind); 2] = [
     ("mp.messaging.outgoing.", ClientKind::Producer),
@@ -16,7 +16,7 @@ const SIDES: [(&str, ClientKind); 2] = [
 ];
 
 /// With one connector on the class path, a channel needn't name it.
-pub fn is_quarkus(entries: &[Entry]) -> bool {
+pub(crate) fn is_quarkus(entries: &[Entry]) -> bool {
     let is_channel = |entry: &Entry| SIDES.iter().any(|(start, _)| entry.key.contains(start));
     let is_kafkas = |entry: &Entry| {
         entry.value.contains(CONNECTOR)
@@ -27,7 +27,7 @@ pub fn is_quarkus(entries: &[Entry]) -> bool {
 }
 
 /// Each folder's files are one application.
-pub fn read(entries: &[Entry], reader: &mut Reader) {
+pub(crate) fn read(entries: &[Entry], reader: &mut Reader) {
     let mut applications: BTreeMap<String, Vec<(u8, Entry)>> = BTreeMap::new();
     for entry in entries {
         let (application, of_file) = spring::named(&reader.files[entry.place.file].name);

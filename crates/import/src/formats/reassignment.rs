@@ -8,7 +8,7 @@ use crate::setup::{Move, Place};
 use crate::syntax::yaml::{self, Yaml};
 
 /// False if the text has no such JSON.
-pub fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
+pub(crate) fn read(text: &str, start: Place, reader: &mut Reader) -> bool {
     if !text.contains("\"partitions\"") {
         return false;
     }

@@ -12,7 +12,7 @@ use highwater_scenario::ast::{self, ClientLine, Statement, TopicLine};
 use highwater_scenario::libraries::Library;
 use highwater_scenario::{Plan, Severity, compile};
 
-pub fn read(text: &str, start: Place, reader: &mut Reader) -> Result<(), Problem> {
+pub(crate) fn read(text: &str, start: Place, reader: &mut Reader) -> Result<(), Problem> {
     let compiled = compile(text);
     let Some(plan) = &compiled.plan else {
         let first = compiled.diagnostics.into_iter().find(|it| it.severity() == Severity::Error);

@@ -7,11 +7,11 @@ use crate::setup::*;
 use crate::syntax::{Entry, find};
 use std::collections::BTreeSet;
 
-pub const VOTERS: &str = "controller.quorum.voters";
-pub const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
-pub const ZOOKEEPER: &str = "zookeeper.connect";
+pub(crate) const VOTERS: &str = "controller.quorum.voters";
+pub(crate) const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
+pub(crate) const ZOOKEEPER: &str = "zookeeper.connect";
 /// The hosts that are a node's own, wherever it runs.
-pub const LOCAL: [&str; 5] = ["", "localhost", "127.0.0.1", "0.0.0.0", "::1"];
+pub(crate) const LOCAL: [&str; 5] = ["", "localhost", "127.0.0.1", "0.0.0.0", "::1"];
 /// Settings that hold addresses.
 const ADDRESSES: [&str; 7] = [
     "listeners",
@@ -23,7 +23,7 @@ const ADDRESSES: [&str; 7] = [
     BOOTSTRAP,
 ];
 
-pub struct Server {
+pub(crate) struct Server {
     pub id: Option<Sourced<u32>>,
     pub roles: Option<Sourced<Roles>>,
     pub settings: Settings,
@@ -31,7 +31,7 @@ pub struct Server {
 
 impl Server {
     /// Reads a node's entries, and what they say of the whole cluster.
-    pub fn read(entries: &[Entry], spell: Spell, reader: &mut Reader) -> Server {
+    pub(crate) fn read(entries: &[Entry], spell: Spell, reader: &mut Reader) -> Server {
         let given = |key| find(entries, key).filter(|entry| !entry.value.is_empty());
         ADDRESSES.into_iter().filter_map(given).for_each(|entry| reader.add_hosts(&entry.value));
         reader.peers.extend(peers(entries));
@@ -63,7 +63,12 @@ impl Server {
     }
 
     /// Adds it as a node that is described at `origin`.
-    pub fn add(self, origin: Origin, variable_prefix: Option<&'static str>, reader: &mut Reader) {
+    pub(crate) fn add(
+        self,
+        origin: Origin,
+        variable_prefix: Option<&'static str>,
+        reader: &mut Reader,
+    ) {
         let id = self.id.unwrap_or(Origin::Assumed.of(0));
         let plain = Node::new(id, self.roles.unwrap_or(Origin::Assumed.of(Roles::Broker)));
         let settings = self.settings;
@@ -104,7 +109,7 @@ fn plain(address: &str) -> String {
 }
 
 /// Whether a mounted file has a server's settings. Other programs have a `server.properties` too.
-pub fn is_file(path: &str, text: &str) -> bool {
+pub(crate) fn is_file(path: &str, text: &str) -> bool {
     let keys = [
         "process.roles",
         "broker.id",
@@ -118,7 +123,7 @@ pub fn is_file(path: &str, text: &str) -> bool {
 }
 
 /// The roles that a text names.
-pub fn roles(text: &str) -> Option<Roles> {
+pub(crate) fn roles(text: &str) -> Option<Roles> {
     let text = text.to_ascii_lowercase();
     match (text.contains("broker"), text.contains("controller")) {
         (true, true) => Some(Roles::Both),
@@ -152,7 +157,7 @@ fn read_quorum(entries: &[Entry], reader: &mut Reader) {
 }
 
 /// The host of each address in a list, which can end with a path in ZooKeeper.
-pub fn hosts(addresses: &str) -> Vec<String> {
+pub(crate) fn hosts(addresses: &str) -> Vec<String> {
     list(addresses).map(host).collect()
 }
 
@@ -167,12 +172,12 @@ fn host(address: &str) -> String {
     host.unwrap_or_default().to_ascii_lowercase()
 }
 
-pub fn list(value: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn list(value: &str) -> impl Iterator<Item = &str> {
     value.split(',').map(|item| item.trim_matches([' ', '"', '\''])).filter(|it| !it.is_empty())
 }
 
 /// The addresses of a node's ZooKeeper or controllers. Nodes of one cluster share at least one.
-pub fn peers(entries: &[Entry]) -> Vec<String> {
+pub(crate) fn peers(entries: &[Entry]) -> Vec<String> {
     let mut peers = Vec::new();
     for entry in ADDRESSES[4..].iter().filter_map(|key| find(entries, key)) {
         // Clusters can share a ZooKeeper under different paths.

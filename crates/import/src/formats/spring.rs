@@ -61,12 +61,12 @@ fn is_kafkas(entry: &Entry) -> bool {
     entry.key.get(..13).is_some_and(|start| start.eq_ignore_ascii_case("spring.kafka."))
 }
 
-pub fn is_spring(entries: &[Entry]) -> bool {
+pub(crate) fn is_spring(entries: &[Entry]) -> bool {
     entries.iter().any(|entry| is_kafkas(entry) || entry.key.starts_with(BINDER))
 }
 
 /// The entries of a properties file by document: `#---` starts a new one.
-pub fn documents(entries: Vec<Entry>, text: &str) -> Vec<Vec<Entry>> {
+pub(crate) fn documents(entries: Vec<Entry>, text: &str) -> Vec<Vec<Entry>> {
     let starts = (1..).zip(text.lines()).filter(|(_, line)| ["#---", "!---"].contains(line));
     let starts: Vec<u32> = starts.map(|(number, _)| number).collect();
     let document = |entry: &Entry| starts.partition_point(|start| *start < entry.place.line);
@@ -74,7 +74,7 @@ pub fn documents(entries: Vec<Entry>, text: &str) -> Vec<Vec<Entry>> {
 }
 
 /// Each application, and each of its profiles, is a client of its own.
-pub fn read(documents: &[Vec<Entry>], reader: &mut Reader) {
+pub(crate) fn read(documents: &[Vec<Entry>], reader: &mut Reader) {
     /// The profiles that it is for, and its entries.
     type Document<'a> = (Vec<String>, &'a [Entry]);
     let mut applications: BTreeMap<String, Vec<Document>> = BTreeMap::new();
@@ -106,7 +106,7 @@ pub fn read(documents: &[Vec<Entry>], reader: &mut Reader) {
 }
 
 /// The application and the profile in a name such as `billing/application-prod.yml`.
-pub fn named(file: &str) -> (String, Option<String>) {
+pub(crate) fn named(file: &str) -> (String, Option<String>) {
     let stem = paths::base(file).split('.').next().unwrap_or_default();
     let own = ["application", "bootstrap"].iter().find_map(|start| stem.strip_prefix(start));
     match own {
@@ -174,7 +174,7 @@ fn read_clients(all: &[&Entry], reader: &mut Reader) {
 }
 
 /// Accounts for an application's properties. One that only fills a placeholder counts there.
-pub fn account_for(all: &[&Entry], reader: &mut Reader) {
+pub(crate) fn account_for(all: &[&Entry], reader: &mut Reader) {
     let last: BTreeMap<&str, &Entry> = all.iter().map(|it| (&*it.key, *it)).collect();
     let lookup = |name: &str| last.get(name).map(|it| &*it.value);
     let own: Vec<&Entry> =

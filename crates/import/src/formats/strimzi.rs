@@ -28,7 +28,7 @@ const EXCEPTIONS: [&str; 6] = [
 
 /// Strimzi's resources in a document, which may be a list that `kubectl` printed. Those whose kind
 /// has other capitals are among them, so that they get a note.
-pub fn resources(document: &Yaml) -> Vec<Yaml> {
+pub(crate) fn resources(document: &Yaml) -> Vec<Yaml> {
     let is_own = |resource: &&Yaml| {
         resource.text_at("apiVersion").is_none_or(|api| api.starts_with("kafka.strimzi.io"))
             && resource
@@ -39,7 +39,7 @@ pub fn resources(document: &Yaml) -> Vec<Yaml> {
     all.iter().filter(is_own).cloned().collect()
 }
 
-pub fn cluster_of(resource: &Yaml) -> Option<&str> {
+pub(crate) fn cluster_of(resource: &Yaml) -> Option<&str> {
     match resource.text_at("kind") {
         Some("KafkaConnect") => None,
         Some("Kafka") => resource.text_at("metadata.name"),
@@ -47,7 +47,7 @@ pub fn cluster_of(resource: &Yaml) -> Option<&str> {
     }
 }
 
-pub fn read(resources: &[Yaml], reader: &mut Reader) {
+pub(crate) fn read(resources: &[Yaml], reader: &mut Reader) {
     let is = |resource: &Yaml, kind| resource.text_at("kind") == Some(kind);
     let mut all: Vec<&Yaml> = resources.iter().filter(|resource| is(resource, "Kafka")).collect();
     all.retain(|it| reader.is_chosen(cluster_of(it).unwrap_or_default(), it.place));

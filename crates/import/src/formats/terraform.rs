@@ -23,19 +23,19 @@ const KAFKA_TOPIC: &str = "resource.kafka_topic.";
 const MSK_TOPIC: &str = "resource.aws_msk_topic.";
 const IGNORED: Tool = Tool::Held("ignore_changes");
 
-pub fn is_terraform(name: &str, text: &str) -> bool {
+pub(crate) fn is_terraform(name: &str, text: &str) -> bool {
     let is_block = |line: &str| ["resource \"", "module \""].iter().any(|it| line.starts_with(it));
     name.ends_with(".tf") || name.ends_with(".tfvars") || text.lines().any(is_block)
 }
 
 /// The folders of the local modules that a file calls.
-pub fn references(file: &Yaml) -> impl Iterator<Item = String> {
+pub(crate) fn references(file: &Yaml) -> impl Iterator<Item = String> {
     let sources = blocks(file, "module.").filter_map(|(_, module)| module.text_at("source"));
     sources.filter(|source| source.starts_with('.')).map(str::to_owned)
 }
 
 /// The files from which configurations may take their settings.
-pub fn loaded(file: &Yaml) -> impl Iterator<Item = String> {
+pub(crate) fn loaded(file: &Yaml) -> impl Iterator<Item = String> {
     file.flatten().into_iter().filter_map(|entry| {
         match &*entry.key {
             key if key.starts_with(LOCAL_FILE) => Some(&*entry.value),
@@ -61,7 +61,7 @@ fn joined_map(value: &str) -> Option<&str> {
 }
 
 /// False if the files say nothing about Kafka.
-pub fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader) -> bool {
+pub(crate) fn read(documents: &[Yaml], loaded: &[(usize, String)], reader: &mut Reader) -> bool {
     let files = reader.files.clone();
     let all = Modules::new(documents, loaded, &files);
     let resources = all.blocks(CLUSTER).into_iter().map(|it| (all.cluster(&it), it));

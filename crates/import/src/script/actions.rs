@@ -8,7 +8,7 @@ use super::topics::list;
 use crate::setup::{Move, Node, Origin, Roles};
 use std::collections::BTreeMap;
 
-pub fn write(selection: &Selection, failure: Failure, lines: &mut Lines) {
+pub(crate) fn write(selection: &Selection, failure: Failure, lines: &mut Lines) {
     lines.blank();
     let down: Vec<&Node> =
         selection.brokers.iter().copied().filter(|it| it.down.is_some()).collect();
@@ -33,7 +33,7 @@ pub fn write(selection: &Selection, failure: Failure, lines: &mut Lines) {
 }
 
 /// The lines that take nodes down, such as `at 10s crash`. A combined node is named as a broker.
-pub fn take_down(start: &str, nodes: &[&Node], selection: &Selection) -> Vec<String> {
+pub(crate) fn take_down(start: &str, nodes: &[&Node], selection: &Selection) -> Vec<String> {
     let brokers = nodes.iter().filter(|node| node.roles.value != Roles::Controller);
     let brokers: Vec<u32> = brokers.map(|node| selection.id(node)).collect();
     let controllers = nodes.iter().filter(|node| node.roles.value == Roles::Controller);

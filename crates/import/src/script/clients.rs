@@ -4,7 +4,7 @@ use super::lines::Lines;
 use super::selection::Selection;
 use crate::setup::{ClientKind, Origin, Setting};
 
-pub fn write(selection: &Selection, lines: &mut Lines) {
+pub(crate) fn write(selection: &Selection, lines: &mut Lines) {
     lines.blank();
     let (shown, all) = (selection.clients.len(), lines.setup.clients.len());
     if shown < all {

@@ -14,7 +14,7 @@ const OFFSETS_FACTOR: &str = "offsets.topic.replication.factor";
 /// Brokers use these when they create a topic that a client asks for.
 const FOR_NEW_TOPICS: [&str; 2] = ["default.replication.factor", "num.partitions"];
 
-pub fn write(selection: &Selection, lines: &mut Lines) {
+pub(crate) fn write(selection: &Selection, lines: &mut Lines) {
     let setup = lines.setup;
     // Beside a real program, the release is chosen by a line of the user's script.
     if setup.kafka.origin != Origin::Chosen || !lines.is_for_program {
@@ -50,7 +50,7 @@ pub fn write(selection: &Selection, lines: &mut Lines) {
 }
 
 /// `broker 2` or `brokers 1..3`
-pub fn named(word: &str, ids: impl IntoIterator<Item = u32>) -> String {
+pub(crate) fn named(word: &str, ids: impl IntoIterator<Item = u32>) -> String {
     let ids = ranges(ids);
     format!("{word}{} {ids}", if ids.contains([',', '.']) { "s" } else { "" })
 }

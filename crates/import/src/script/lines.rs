@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 /// Further lines of a file are left out of a comment.
 const PLACES_MAX: usize = 5;
 
-pub struct Lines<'a> {
+pub(crate) struct Lines<'a> {
     pub setup: &'a Setup,
     pub texts: &'static ImportTexts,
     pub notes: Vec<Note>,
@@ -22,7 +22,7 @@ pub struct Lines<'a> {
 
 impl<'a> Lines<'a> {
     /// Starts with the title.
-    pub fn new(setup: &'a Setup, left_out: &'a [Setting], lang: Lang) -> Lines<'a> {
+    pub(crate) fn new(setup: &'a Setup, left_out: &'a [Setting], lang: Lang) -> Lines<'a> {
         let (texts, file_names) = (texts(lang).import, file_names(setup));
         let read = setup.files.iter().zip(&file_names).filter(|(file, _)| file.format.is_some());
         let title = texts.title(&shortened(read.map(|(_, name)| name.clone()), PLACES_MAX));
@@ -31,43 +31,43 @@ impl<'a> Lines<'a> {
         Lines { setup, texts, notes: Vec::new(), left_out, file_names, lines, is_for_program }
     }
 
-    pub fn retitle(&mut self, title: &str) {
+    pub(crate) fn retitle(&mut self, title: &str) {
         self.lines[0].0 = format!("# {title}");
     }
 
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         self.lines.iter().flat_map(|(line, _)| [line, "\n"]).collect()
     }
 
     /// `line` counts from 1.
-    pub fn settings_on(&self, line: u32) -> &[Setting] {
+    pub(crate) fn settings_on(&self, line: u32) -> &[Setting] {
         self.lines.get(line as usize - 1).map_or(&[], |(_, settings)| settings)
     }
 
-    pub fn note(&mut self, origin: Origin, problem: Problem) {
+    pub(crate) fn note(&mut self, origin: Origin, problem: Problem) {
         self.notes.push(Note { place: origin.place(), problem });
     }
 
-    pub fn blank(&mut self) {
+    pub(crate) fn blank(&mut self) {
         self.lines.push((String::new(), Vec::new()));
     }
 
-    pub fn comment(&mut self, text: &str) {
+    pub(crate) fn comment(&mut self, text: &str) {
         self.lines.push((format!("# {text}"), Vec::new()));
     }
 
-    pub fn line(&mut self, text: &str, origins: impl IntoIterator<Item = Origin>) {
+    pub(crate) fn line(&mut self, text: &str, origins: impl IntoIterator<Item = Origin>) {
         self.lines.push((format!("{text} # {}", self.label(origins)), Vec::new()));
     }
 
     /// A line that no file asks for, with a comment unless that is empty.
-    pub fn plain(&mut self, text: &str, comment: &str) {
+    pub(crate) fn plain(&mut self, text: &str, comment: &str) {
         let mark = if comment.is_empty() { "" } else { " # " };
         self.lines.push((format!("{text}{mark}{comment}"), Vec::new()));
     }
 
     /// A line for one setting. `same` are the settings that it stands for, which have one value.
-    pub fn setting(&mut self, start: &str, same: &[&Setting]) {
+    pub(crate) fn setting(&mut self, start: &str, same: &[&Setting]) {
         let Some(setting) = same.first().filter(|setting| self.is_shown(setting)) else { return };
         let label = self.label(same.iter().map(|setting| setting.origin));
         let line = format!("{start} {}={} # {label}", setting.name, setting.value);
@@ -75,7 +75,7 @@ impl<'a> Lines<'a> {
     }
 
     /// A statement with its settings. Those from elsewhere are accounted for above it.
-    pub fn statement(&mut self, start: &str, origin: Origin, mut settings: Vec<Setting>) {
+    pub(crate) fn statement(&mut self, start: &str, origin: Origin, mut settings: Vec<Setting>) {
         settings.retain(|setting| self.is_shown(setting));
         self.account_for(&settings, origin);
         let written = settings.iter().map(|setting| format!(" {}={}", setting.name, setting.value));
@@ -84,7 +84,7 @@ impl<'a> Lines<'a> {
     }
 
     /// A comment with a value that the next line has in another form.
-    pub fn explain(&mut self, setting: &Setting) {
+    pub(crate) fn explain(&mut self, setting: &Setting) {
         let label = self.label([setting.origin]);
         self.comment(&format!("{}={}: {label}", setting.name, setting.value));
     }
@@ -154,7 +154,7 @@ fn file_names(setup: &Setup) -> Vec<String> {
     names.iter().zip(1..).map(numbered).collect()
 }
 
-pub fn shortened(items: impl Iterator<Item = String>, most: usize) -> String {
+pub(crate) fn shortened(items: impl Iterator<Item = String>, most: usize) -> String {
     let mut items: Vec<String> = items.take(most + 1).collect();
     if let Some(last) = items.get_mut(most) {
         "…".clone_into(last);
@@ -163,7 +163,7 @@ pub fn shortened(items: impl Iterator<Item = String>, most: usize) -> String {
 }
 
 /// `1..3,7`
-pub fn ranges(ids: impl IntoIterator<Item = u32>) -> String {
+pub(crate) fn ranges(ids: impl IntoIterator<Item = u32>) -> String {
     let ids: Vec<u32> = BTreeSet::from_iter(ids).into_iter().collect();
     let range = |run: &[u32]| match run {
         [first, .., last] => format!("{first}..{last}"),

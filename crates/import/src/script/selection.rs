@@ -16,7 +16,7 @@ const UNPLACED_MAX: usize = 12;
 /// The simulator's ids have 16 bits, and it needs some above the nodes' for the clients.
 const ID_MAX: u32 = 60_000;
 
-pub struct Selection<'a> {
+pub(crate) struct Selection<'a> {
     pub brokers: Vec<&'a Node>,
     pub controllers: Vec<&'a Node>,
     /// The first is what clients use that name no topic.
@@ -29,7 +29,7 @@ pub struct Selection<'a> {
 }
 
 /// A topic of the script. A real one is split if its partitions differ in the number of replicas.
-pub struct Part<'a> {
+pub(crate) struct Part<'a> {
     pub name: String,
     pub topic: &'a Topic,
     pub count: usize,
@@ -42,7 +42,7 @@ pub struct Part<'a> {
 type Piece<'a> = (usize, Option<&'a Partition>);
 
 impl<'a> Selection<'a> {
-    pub fn of(setup: &'a Setup) -> Selection<'a> {
+    pub(crate) fn of(setup: &'a Setup) -> Selection<'a> {
         let mut clients: Vec<&Client> = setup.clients.iter().collect();
         clients.sort_by_key(|client| client.kind as u8);
         clients.truncate(CLIENTS_MAX);
@@ -67,17 +67,17 @@ impl<'a> Selection<'a> {
         Selection { brokers, controllers, parts, clients, group, ids }
     }
 
-    pub fn id(&self, node: &Node) -> u32 {
+    pub(crate) fn id(&self, node: &Node) -> u32 {
         self.ids[&node.id.value]
     }
 
     /// Whether a part is `__consumer_offsets` in a script with groups.
-    pub fn holds_groups(&self, part: &Part) -> bool {
+    pub(crate) fn holds_groups(&self, part: &Part) -> bool {
         self.group.is_some() && part.name == OFFSETS_TOPIC
     }
 
     /// The part that a client writes to or reads from.
-    pub fn part_of(&self, client: &Client) -> &Part<'a> {
+    pub(crate) fn part_of(&self, client: &Client) -> &Part<'a> {
         let is_named =
             |part: &&Part| client.topic.as_ref().is_some_and(|it| it.value == part.topic.name);
         self.parts.iter().find(is_named).unwrap_or(&self.parts[0])

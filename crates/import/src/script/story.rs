@@ -15,7 +15,7 @@ use highwater_words::{Lang, texts};
 const MARGIN: u64 = 11;
 
 /// Nodes have their real ids here.
-pub struct Story<'a> {
+pub(crate) struct Story<'a> {
     pub title: &'a str,
     /// Stands above the topic.
     pub comment: Option<String>,
@@ -41,7 +41,7 @@ pub struct Story<'a> {
 }
 
 /// `setup` has only nodes.
-pub fn story(setup: &Setup, story: &Story, lang: Lang) -> String {
+pub(crate) fn story(setup: &Setup, story: &Story, lang: Lang) -> String {
     let selection = Selection::of(setup);
     let write = |lines: &mut Lines| {
         lines.retitle(story.title);

@@ -5,7 +5,7 @@ use super::selection::{Part, Selection};
 use crate::setup::{Origin, Setting, Topic};
 use std::collections::BTreeMap;
 
-pub fn write(selection: &Selection, lines: &mut Lines) {
+pub(crate) fn write(selection: &Selection, lines: &mut Lines) {
     lines.blank();
     let size = |topic: &Topic| match topic.partitions.len() {
         0 => u64::from(topic.partition_count.value),
@@ -75,7 +75,7 @@ fn placement(selection: &Selection, part: &Part) -> Option<String> {
 }
 
 /// `[1,2,3]`, of real ids.
-pub fn list(selection: &Selection, ids: &[u32]) -> String {
+pub(crate) fn list(selection: &Selection, ids: &[u32]) -> String {
     let ids: Vec<String> = ids.iter().map(|id| selection.ids[id].to_string()).collect();
     format!("[{}]", ids.join(","))
 }

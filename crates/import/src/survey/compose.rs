@@ -8,7 +8,7 @@ use crate::setup::Format;
 use std::collections::BTreeSet;
 
 /// Each project's files as `-f` would name them.
-pub fn projects(files: &Files) -> Vec<Vec<usize>> {
+pub(crate) fn projects(files: &Files) -> Vec<Vec<usize>> {
     let all: Vec<usize> = files.of_format(Format::Compose).collect();
     let included: BTreeSet<usize> = all.iter().flat_map(|file| files.named_by(*file)).collect();
     // Files that name each other in a circle are projects all the same.
@@ -59,7 +59,7 @@ fn in_folder(files: &Files, mut own: Vec<usize>) -> Vec<Vec<usize>> {
 }
 
 /// The files with those that they name, and that these name.
-pub fn with_references(files: &Files, own: &[usize]) -> Vec<usize> {
+pub(crate) fn with_references(files: &Files, own: &[usize]) -> Vec<usize> {
     let (mut all, mut next) = (own.to_vec(), 0);
     while let Some(file) = all.get(next).copied() {
         // Helm's values need have nothing that gives their format away.
@@ -81,7 +81,7 @@ pub fn with_references(files: &Files, own: &[usize]) -> Vec<usize> {
 }
 
 /// The files for `--env-file`, such as `.env.prod`, that can change a project's result.
-pub fn environments(files: &Files, own: &[usize]) -> Vec<usize> {
+pub(crate) fn environments(files: &Files, own: &[usize]) -> Vec<usize> {
     let texts = || own.iter().map(|file| files.inputs[*file].text);
     let variables = deciding::variables(texts());
     let is_passed_on = |key: &str| {

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Files that belong together, with what they say.
 #[derive(Clone)]
-pub struct Core {
+pub(crate) struct Core {
     pub name: String,
     pub files: Vec<usize>,
     folder: String,
@@ -90,7 +90,7 @@ impl Core {
     }
 }
 
-pub fn is_cluster(reader: &Reader) -> bool {
+pub(crate) fn is_cluster(reader: &Reader) -> bool {
     reader.home.is_some()
         || !reader.nodes.is_empty()
         || !reader.unnumbered.is_empty()
@@ -98,7 +98,10 @@ pub fn is_cluster(reader: &Reader) -> bool {
 }
 
 /// Each setup's files, in the order of their names, and the files whose cluster isn't known.
-pub fn find(files: &Files, patches: &BTreeSet<usize>) -> (Vec<Core>, BTreeMap<usize, Problem>) {
+pub(crate) fn find(
+    files: &Files,
+    patches: &BTreeSet<usize>,
+) -> (Vec<Core>, BTreeMap<usize, Problem>) {
     let (clusters, parts): (Vec<Core>, Vec<Core>) =
         pieces(files, patches).into_iter().partition(|it| it.is_cluster);
     let (loose, mut cores): (Vec<Core>, Vec<Core>) = clusters.into_iter().partition(Core::is_loose);
@@ -181,7 +184,10 @@ fn applications(files: &Files) -> Vec<Vec<usize>> {
     folders.into_values().filter(|own| is_kafkas(&own[0])).collect()
 }
 
-pub fn by_folder(files: &Files, own: impl Iterator<Item = usize>) -> BTreeMap<String, Vec<usize>> {
+pub(crate) fn by_folder(
+    files: &Files,
+    own: impl Iterator<Item = usize>,
+) -> BTreeMap<String, Vec<usize>> {
     let mut folders: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     own.for_each(|file| folders.entry(files.folder(file)).or_default().push(file));
     folders

@@ -37,7 +37,7 @@ struct Kustomization {
     words: BTreeSet<String>,
 }
 
-pub struct Overlays {
+pub(crate) struct Overlays {
     all: Vec<Kustomization>,
     names: Vec<String>,
     /// The files that are only a part of a resource.
@@ -45,7 +45,7 @@ pub struct Overlays {
 }
 
 impl Overlays {
-    pub fn find(files: &Files) -> Overlays {
+    pub(crate) fn find(files: &Files) -> Overlays {
         let names: Vec<String> = files.inputs.iter().map(|it| paths::normal(it.name)).collect();
         let mut overlays = Overlays { all: Vec::new(), names, patches: BTreeSet::new() };
         for (file, input) in files.inputs.iter().enumerate() {
@@ -83,7 +83,11 @@ impl Overlays {
     }
 
     /// The kustomizations that change one of these files, or resources that aren't here.
-    pub fn changing(&self, used: &BTreeSet<usize>, targets: &BTreeSet<String>) -> BTreeSet<usize> {
+    pub(crate) fn changing(
+        &self,
+        used: &BTreeSet<usize>,
+        targets: &BTreeSet<String>,
+    ) -> BTreeSet<usize> {
         let changes =
             |it: &Kustomization| it.decides && (it.is_for_any || !it.words.is_disjoint(targets));
         let takes_in = |start: &Kustomization| {
@@ -114,17 +118,17 @@ fn selects(root: &Yaml) -> bool {
     })
 }
 
-pub fn decides(change: &str) -> bool {
+pub(crate) fn decides(change: &str) -> bool {
     DECIDING.iter().any(|it| change.to_ascii_lowercase().contains(it))
 }
 
 /// Each can be the name of a resource.
-pub fn words(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-')
 }
 
 /// The names of those resources in these files that can run or configure a node.
-pub fn targets(files: &Files, used: &BTreeSet<usize>) -> BTreeSet<String> {
+pub(crate) fn targets(files: &Files, used: &BTreeSet<usize>) -> BTreeSet<String> {
     let all = files.of_format(Format::Kubernetes).chain(files.of_format(Format::Strimzi));
     let own = all.filter(|file| used.contains(file));
     let documents = own.flat_map(|file| files.documents(file));

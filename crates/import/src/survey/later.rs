@@ -13,7 +13,7 @@ const PATCHES: [&str; 3] =
     ["spec.patches", "spec.source.kustomize.patches", "spec.source.kustomize.replicas"];
 
 /// Whether a file may change one of the resources with these names.
-pub fn changes(files: &Files, file: usize, targets: &BTreeSet<String>) -> bool {
+pub(crate) fn changes(files: &Files, file: usize, targets: &BTreeSet<String>) -> bool {
     let text = files.inputs[file].text;
     if targets.is_empty() {
         return false;

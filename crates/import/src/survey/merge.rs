@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 const PLACES_MAX: usize = 8;
 
 /// `has_room` says whether three replicas fit into every cluster that can pass.
-pub fn all(
+pub(crate) fn all(
     survey: &Survey,
     mut reports: Vec<DrillReport>,
     known: Option<&Known>,

@@ -17,7 +17,7 @@ const OF_NODES: [&str; 6] = ["scale", "command", "entrypoint", "configs", "hostn
 const OF_VOLUMES: [&str; 6] = ["config", ".properties", ".sh", "docker/", "data", "-logs"];
 
 /// The folder of the nearest chart that includes Kafka's, and the version that it asks for.
-pub fn parent_chart(files: &Files, own: &[usize]) -> Option<(String, String)> {
+pub(crate) fn parent_chart(files: &Files, own: &[usize]) -> Option<(String, String)> {
     let values = own.iter().find(|it| files.outlines[**it].format == Some(Format::HelmValues))?;
     let chart = |file: usize| {
         let is_chart = ["Chart.yaml", "requirements.yaml"].contains(&paths::base(files.name(file)));
@@ -32,7 +32,7 @@ pub fn parent_chart(files: &Files, own: &[usize]) -> Option<(String, String)> {
 }
 
 /// For a chart's template or values: alone, and with each further file of values in its folder.
-pub fn own_chart(files: &Files, file: usize) -> Option<String> {
+pub(crate) fn own_chart(files: &Files, file: usize) -> Option<String> {
     let names = || files.inputs.iter().map(|it| paths::normal(it.name));
     let path = paths::normal(files.name(file));
     let charts = names().filter(|it| paths::base(it) == "Chart.yaml").map(|it| paths::folder(&it));
@@ -46,12 +46,12 @@ pub fn own_chart(files: &Files, file: usize) -> Option<String> {
     Some(shortened(options.map(|it| drilled(&(command.clone() + &it))), COMMANDS_MAX))
 }
 
-pub fn overlay(name: &str) -> String {
+pub(crate) fn overlay(name: &str) -> String {
     drilled(&format!("kubectl kustomize {}", quoted(&paths::folder(name))))
 }
 
 /// `None` if a file is no layer of a Compose project or of Helm's values.
-pub fn layer(files: &Files, file: usize, groups: &[Group]) -> Option<String> {
+pub(crate) fn layer(files: &Files, file: usize, groups: &[Group]) -> Option<String> {
     compose_override(files, file).or_else(|| layer_of_values(files, file, groups))
 }
 
@@ -90,7 +90,7 @@ fn compose_override(files: &Files, file: usize) -> Option<String> {
 }
 
 /// For a plain file of variables. No command renders what a script passes on.
-pub fn variables(files: &Files, file: usize) -> Option<String> {
+pub(crate) fn variables(files: &Files, file: usize) -> Option<String> {
     let Input { name, text } = files.inputs[file];
     let is_plain = files.outlines[file].format == Some(Format::Variables) && !name.ends_with(".sh");
     let is_meant =

@@ -12,16 +12,16 @@ use highwater_scenario::text::has_zero_bytes;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The words before the path of a file with variables.
-pub const LOADING: [&str; 4] = ["--env-file", "source", ".", "include"];
+pub(crate) const LOADING: [&str; 4] = ["--env-file", "source", ".", "include"];
 
-pub struct Unread {
+pub(crate) struct Unread {
     pub file: usize,
     pub problem: Problem,
     pub weight: others::Weight,
 }
 
 /// Those that are about Kafka or were named. `unpaired` are left out of the setups on purpose.
-pub fn find(
+pub(crate) fn find(
     files: &Files,
     groups: &[Group],
     overlays: &Overlays,

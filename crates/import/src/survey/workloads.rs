@@ -7,7 +7,7 @@ use crate::reader::Choice;
 use crate::setup::Format;
 
 /// The manifests of a folder that are about Kafka, with all its ConfigMaps. A workload comes first.
-pub fn of_folder(files: &Files, mut own: Vec<usize>) -> Option<Vec<usize>> {
+pub(crate) fn of_folder(files: &Files, mut own: Vec<usize>) -> Option<Vec<usize>> {
     let has_topics = |file: &usize| !files.read(&[*file], &Choice::default()).topics.is_empty();
     own.retain(|file| {
         let has = |part| files.inputs[*file].text.contains(part);

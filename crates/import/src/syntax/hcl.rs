@@ -14,7 +14,7 @@ const OPERATORS_MAX: usize = 300;
 
 /// The attributes and blocks of a file. A block's key is its type and labels with dots between
 /// them, such as `resource.kafka_topic.orders`.
-pub fn parse(text: &str, start: Place) -> Result<Yaml, Problem> {
+pub(crate) fn parse(text: &str, start: Place) -> Result<Yaml, Problem> {
     if is_deep(text) {
         return Err(Problem::DeepHcl);
     }

@@ -6,15 +6,15 @@ const DEPTH_MAX: usize = 8;
 const LENGTH_MAX: usize = 100_000;
 
 #[derive(Clone, Copy, PartialEq)]
-pub enum Dialect {
+pub(crate) enum Dialect {
     Compose,
     Spring,
 }
 
-pub type Lookup<'a> = &'a dyn Fn(&str) -> Option<&'a str>;
+pub(crate) type Lookup<'a> = &'a dyn Fn(&str) -> Option<&'a str>;
 
 /// Fills in what is known. A placeholder without a value stays as it is.
-pub fn fill(text: &str, dialect: Dialect, lookup: Lookup) -> String {
+pub(crate) fn fill(text: &str, dialect: Dialect, lookup: Lookup) -> String {
     fill_within(text, dialect, lookup, DEPTH_MAX)
 }
 
@@ -40,7 +40,7 @@ fn fill_within(text: &str, dialect: Dialect, lookup: Lookup, depth: usize) -> St
 }
 
 /// The name in a text that is one placeholder and nothing else.
-pub fn only_name(text: &str) -> Option<&str> {
+pub(crate) fn only_name(text: &str) -> Option<&str> {
     let after = text.strip_prefix('$')?;
     match after.strip_prefix('{') {
         Some(inner) => (closing(after)? + 1 == after.len()).then(|| &inner[..name_length(inner)]),

@@ -6,7 +6,7 @@ use java_properties::{LineContent, PropertiesIter};
 use std::io::Read;
 
 /// The entries of a text that begins at `start`, and the lines that can't be read.
-pub fn parse(mut text: &str, mut start: Place) -> (Vec<Entry>, Vec<Place>) {
+pub(crate) fn parse(mut text: &str, mut start: Place) -> (Vec<Entry>, Vec<Place>) {
     let (mut entries, mut unreadable) = (Vec::new(), Vec::new());
     // The parser can't go on after an error, so a new one starts on the next line.
     while let Err(skipped) = parse_until_error(text, start, &mut entries) {

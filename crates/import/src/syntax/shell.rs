@@ -5,14 +5,14 @@ use super::{Entry, lines};
 use crate::setup::Place;
 
 #[derive(Clone, Debug)]
-pub struct Word {
+pub(crate) struct Word {
     pub text: String,
     pub place: Place,
 }
 
 /// Each call of one of `programs`: its name, then its arguments. A line that starts with an option
 /// continues the call even without a backslash, which YAML makes needless.
-pub fn calls(text: &str, start: Place, programs: &[&str]) -> Vec<Vec<Word>> {
+pub(crate) fn calls(text: &str, start: Place, programs: &[&str]) -> Vec<Vec<Word>> {
     let mut calls: Vec<Vec<Word>> = Vec::new();
     let (mut is_open, mut continues) = (false, false);
     for (place, line) in lines(text, start) {
@@ -77,7 +77,7 @@ fn words(line: &str, programs: &[&str]) -> Vec<String> {
 }
 
 /// The values of a long option, written as `--name value` or `--name=value`.
-pub fn options(call: &[Word], name: &str) -> Vec<Entry> {
+pub(crate) fn options(call: &[Word], name: &str) -> Vec<Entry> {
     let value = |(index, word): (usize, &Word)| match word.text.strip_prefix(name)? {
         "" => call.get(index + 1).map(|next| Entry::new(name, &next.text, next.place)),
         rest => Some(Entry::new(name, rest.strip_prefix('=')?, word.place)),
@@ -86,7 +86,7 @@ pub fn options(call: &[Word], name: &str) -> Vec<Entry> {
 }
 
 /// The words that `$name` stands for, if a `for` loop of the text lists them.
-pub fn loop_values<'a>(text: &'a str, variable: &str) -> Option<Vec<&'a str>> {
+pub(crate) fn loop_values<'a>(text: &'a str, variable: &str) -> Option<Vec<&'a str>> {
     let name = placeholders::only_name(variable)?;
     let list = text.split_once(&format!("for {name} in "))?.1.split([';', '\n']).next()?;
     let words = list.split_whitespace().map(|word| word.trim_matches(['"', '\'']));
@@ -94,7 +94,7 @@ pub fn loop_values<'a>(text: &'a str, variable: &str) -> Option<Vec<&'a str>> {
 }
 
 /// The variables that a text sets at the start of a line, with `export` or without.
-pub fn assignments(text: &str, start: Place) -> Vec<Entry> {
+pub(crate) fn assignments(text: &str, start: Place) -> Vec<Entry> {
     let is_name = |name: &str| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     let variable = |(place, line): (Place, &str)| {
         let entry = Entry::split(line.trim().trim_start_matches("export "), place)?;
@@ -105,7 +105,7 @@ pub fn assignments(text: &str, start: Place) -> Vec<Entry> {
 }
 
 /// The variables that `export` sets anywhere in a text.
-pub fn exports(text: &str, start: Place) -> Vec<Entry> {
+pub(crate) fn exports(text: &str, start: Place) -> Vec<Entry> {
     let of_line = |(place, line): (Place, &str)| {
         let variable = |rest: &str| {
             let entry = Entry::split(rest.split([' ', ';', '&']).next()?, place)?;
@@ -118,13 +118,13 @@ pub fn exports(text: &str, start: Place) -> Vec<Entry> {
 }
 
 /// The values of an option that takes `key=value`.
-pub fn pairs(call: &[Word], name: &str) -> Vec<Entry> {
+pub(crate) fn pairs(call: &[Word], name: &str) -> Vec<Entry> {
     options(call, name).iter().filter_map(|pair| Entry::split(&pair.value, pair.place)).collect()
 }
 
 /// If a shell script has here-documents, as for `kubectl apply -f - <<EOF`: those with YAML, as
 /// the documents of one text. Every line stays where it is.
-pub fn here_documents(text: &str) -> Option<String> {
+pub(crate) fn here_documents(text: &str) -> Option<String> {
     let end_word = |line: &'_ str| {
         let word = line.split_once("<<")?.1.trim_start_matches(['-', ' ', '"', '\'']);
         let word = word.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next()?;
@@ -155,7 +155,7 @@ pub fn here_documents(text: &str) -> Option<String> {
 }
 
 /// The option with the value of the shell's variable that it names, if that is set only once.
-pub fn assigned(option: Entry, variables: &[Entry]) -> Entry {
+pub(crate) fn assigned(option: Entry, variables: &[Entry]) -> Entry {
     let name = placeholders::only_name(&option.value);
     let mut all = variables.iter().filter(|variable| Some(&*variable.key) == name);
     let only = all.next();
@@ -168,13 +168,13 @@ pub fn assigned(option: Entry, variables: &[Entry]) -> Entry {
 }
 
 /// The same with the variables of a script or a Makefile.
-pub fn assigned_in(option: Entry, text: &str, start: Place) -> Entry {
+pub(crate) fn assigned_in(option: Entry, text: &str, start: Place) -> Entry {
     let variables = assignments(&text.replace("?=", "=").replace(":=", "="), start);
     assigned(option.with_value(&option.value.replace("$(", "${").replace(')', "}")), &variables)
 }
 
 /// The scripts and the properties that a text names.
-pub fn paths(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn paths(text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|c: char| c.is_whitespace() || "\"';&|<>=()".contains(c));
     let is_file = |word: &&str| word.ends_with(".sh") || word.contains(".properties");
     words.filter(is_file).map(|word| word.trim_start_matches("./"))
@@ -189,7 +189,7 @@ fn begins_yaml(line: &str) -> bool {
 
 /// The files that a text loads by one of `words`, such as `source`, if it also runs Compose.
 /// A path loses the folder that a variable stands for.
-pub fn loaded<'a>(text: &'a str, words: &[&str]) -> Vec<&'a str> {
+pub(crate) fn loaded<'a>(text: &'a str, words: &[&str]) -> Vec<&'a str> {
     let text = if text.contains("compose ") { text } else { "" };
     let mut paths = Vec::new();
     for line in text.lines().filter(|it| !it.trim_start().starts_with('#')) {
@@ -204,11 +204,11 @@ pub fn loaded<'a>(text: &'a str, words: &[&str]) -> Vec<&'a str> {
 }
 
 /// A word as a shell takes it. An empty one is the working folder.
-pub fn quoted(word: &str) -> String {
+pub(crate) fn quoted(word: &str) -> String {
     shlex::try_quote(if word.is_empty() { "." } else { word }).unwrap_or_default().into_owned()
 }
 
 /// A command whose output is drilled, as code in a message.
-pub fn drilled(command: &str) -> String {
+pub(crate) fn drilled(command: &str) -> String {
     format!("`{command} | highwater drill -`")
 }

@@ -12,7 +12,7 @@ use std::rc::Rc;
 const READ_ONLY: [&str; 5] = ["#", "echo ", "printf ", "condition ", "error_message "];
 
 #[derive(Clone, Default, Debug)]
-pub struct Shared {
+pub(crate) struct Shared {
     /// The variables that give their value to keys with different names. A change of one setting
     /// must leave them alone.
     several: Rc<BTreeSet<String>>,
@@ -21,7 +21,7 @@ pub struct Shared {
 }
 
 impl Shared {
-    pub fn of(inputs: &[Input]) -> Shared {
+    pub(crate) fn of(inputs: &[Input]) -> Shared {
         let (mut first_keys, mut shared) = (BTreeMap::new(), BTreeSet::new());
         for Input { name: file, text } in inputs.iter().filter(|it| it.text.len() <= FILE_MAX) {
             for (key, variable) in uses(text) {
@@ -42,13 +42,16 @@ impl Shared {
     }
 
     /// What sets a placeholder of Spring or Quarkus: `APP_ACKS` and `-Dapp.acks` are `app.acks`.
-    pub fn setting(&self, placeholder: &str) -> impl Iterator<Item = &(String, Entry)> + use<'_> {
+    pub(crate) fn setting(
+        &self,
+        placeholder: &str,
+    ) -> impl Iterator<Item = &(String, Entry)> + use<'_> {
         let name = letters(placeholder);
         self.given.iter().filter(move |(_, it)| letters(it.key.trim_start_matches("-D")) == name)
     }
 
     /// `variable` is a name that `file` refers to, such as `COPIES` or `var.copies`.
-    pub fn contains(&self, file: &str, variable: &str) -> bool {
+    pub(crate) fn contains(&self, file: &str, variable: &str) -> bool {
         self.several.contains(&scoped(file, variable))
     }
 }
@@ -64,7 +67,7 @@ fn scoped(file: &str, variable: &str) -> String {
 
 /// Each key with the variable that it refers to: `$NAME`, `${NAME}`, Terraform's `var.name`,
 /// CloudFormation's `Ref`, or a `key` of a ConfigMap.
-pub fn uses(text: &str) -> Vec<(&str, &str)> {
+pub(crate) fn uses(text: &str) -> Vec<(&str, &str)> {
     let (mut found, mut key, mut previous) = (Vec::new(), "", "");
     let mut name_in_capitals = "";
     let is_part = |c: char| c.is_ascii_alphanumeric() || "._-".contains(c);

@@ -18,7 +18,7 @@ const INDENTS_MAX: usize = 400;
 const REPARSED_BYTES_MAX: usize = 4_000_000;
 
 #[derive(Clone, Debug)]
-pub struct Yaml {
+pub(crate) struct Yaml {
     /// Of a list or a map under a key: the key's line.
     pub place: Place,
     value: Rc<Value>,
@@ -44,77 +44,77 @@ impl Yaml {
         Yaml { place, value, size: NODE_BYTES, depth: 0, replaces: false, is_null: false }
     }
 
-    pub fn of_text(text: &str, place: Place) -> Yaml {
+    pub(crate) fn of_text(text: &str, place: Place) -> Yaml {
         Yaml::new(Value::Text(text.to_owned()), place)
     }
 
-    pub fn of_list(items: Vec<Yaml>, place: Place) -> Yaml {
+    pub(crate) fn of_list(items: Vec<Yaml>, place: Place) -> Yaml {
         Yaml::new(Value::List(items), place)
     }
 
-    pub fn of_map(pairs: Vec<(String, Yaml)>, place: Place) -> Yaml {
+    pub(crate) fn of_map(pairs: Vec<(String, Yaml)>, place: Place) -> Yaml {
         Yaml::new(Value::Map(pairs), place)
     }
 
     /// Whether it is a map with a map or a list in it, which no properties file is.
-    pub fn is_nested(&self) -> bool {
+    pub(crate) fn is_nested(&self) -> bool {
         self.pairs().iter().any(|(_, value)| value.depth > 0)
     }
 
-    pub fn get(&self, key: &str) -> Option<&Yaml> {
+    pub(crate) fn get(&self, key: &str) -> Option<&Yaml> {
         self.pairs().iter().find(|(name, _)| name == key).map(|(_, value)| value)
     }
 
     /// `spec.kafka.version`
-    pub fn at(&self, path: &str) -> Option<&Yaml> {
+    pub(crate) fn at(&self, path: &str) -> Option<&Yaml> {
         path.split('.').try_fold(self, Yaml::get)
     }
 
     /// Empty for `null`.
-    pub fn text(&self) -> Option<&str> {
+    pub(crate) fn text(&self) -> Option<&str> {
         if let Value::Text(text) = &*self.value { Some(text) } else { None }
     }
 
-    pub fn text_at(&self, path: &str) -> Option<&str> {
+    pub(crate) fn text_at(&self, path: &str) -> Option<&str> {
         self.at(path)?.text()
     }
 
-    pub fn items(&self) -> &[Yaml] {
+    pub(crate) fn items(&self) -> &[Yaml] {
         if let Value::List(items) = &*self.value { items } else { &[] }
     }
 
-    pub fn pairs(&self) -> &[(String, Yaml)] {
+    pub(crate) fn pairs(&self) -> &[(String, Yaml)] {
         if let Value::Map(pairs) = &*self.value { pairs } else { &[] }
     }
 
-    pub fn items_at(&self, path: &str) -> &[Yaml] {
+    pub(crate) fn items_at(&self, path: &str) -> &[Yaml] {
         self.at(path).map_or(&[], Yaml::items)
     }
 
     /// The items of a list, or else the node itself.
-    pub fn one_or_more(&self) -> &[Yaml] {
+    pub(crate) fn one_or_more(&self) -> &[Yaml] {
         if let Value::List(items) = &*self.value { items } else { std::slice::from_ref(self) }
     }
 
     /// A map where a value belongs is a template, such as `{{ .Values.replicas }}`.
-    pub fn entry(&self, key: &str) -> Entry {
+    pub(crate) fn entry(&self, key: &str) -> Entry {
         // CloudFormation's `{ "Ref": "Name" }`
         let variable = self.text_at("Ref").map(|name| format!("${{{name}}}"));
         Entry::new(key, self.text().or(variable.as_deref()).unwrap_or("{{}}"), self.place)
     }
 
-    pub fn entry_at(&self, path: &str) -> Option<Entry> {
+    pub(crate) fn entry_at(&self, path: &str) -> Option<Entry> {
         Some(self.at(path)?.entry(path))
     }
 
     /// The pairs of the map at `path`.
-    pub fn entries_at(&self, path: &str) -> Vec<Entry> {
+    pub(crate) fn entries_at(&self, path: &str) -> Vec<Entry> {
         let pairs = self.at(path).map_or(&[][..], Yaml::pairs);
         pairs.iter().map(|(key, value)| value.entry(key)).collect()
     }
 
     /// Every text below this node, under keys such as `topics[0].name`.
-    pub fn flatten(&self) -> Vec<Entry> {
+    pub(crate) fn flatten(&self) -> Vec<Entry> {
         let mut entries = Vec::new();
         self.flatten_into("", &mut entries);
         entries
@@ -142,16 +142,16 @@ impl Yaml {
 
 /// The documents of a text, and what had to be left out.
 #[derive(Default)]
-pub struct Parsed {
+pub(crate) struct Parsed {
     pub documents: Vec<Yaml>,
     pub problems: Vec<(Place, Problem)>,
 }
 
 /// The text nests or repeats itself without bound.
-pub struct Expands;
+pub(crate) struct Expands;
 
 /// Parses a text that begins at `start`. A line with an error is skipped.
-pub fn parse(text: &str, start: Place) -> Result<Parsed, Expands> {
+pub(crate) fn parse(text: &str, start: Place) -> Result<Parsed, Expands> {
     let mut lines = prepared(super::shell::here_documents(text).as_deref().unwrap_or(text));
     let place = |index: usize| Place { line: start.line + index as u32, ..start };
     let mut problems = Vec::new();

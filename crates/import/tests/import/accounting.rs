@@ -5,18 +5,18 @@ use crate::surveys::{patched, report, within};
 use highwater_import::drill::DrillResult;
 use highwater_import::{Input, survey};
 
-pub const PASS: &str = "pass";
-pub const OPEN: &str = "can't tell";
-pub const SAFE: &str = "KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n  KAFKA_MIN_INSYNC_REPLICAS: 2";
+pub(crate) const PASS: &str = "pass";
+pub(crate) const OPEN: &str = "can't tell";
+pub(crate) const SAFE: &str = "KAFKA_DEFAULT_REPLICATION_FACTOR: 3\n  KAFKA_MIN_INSYNC_REPLICAS: 2";
 const QUORUM: &str = "controller.quorum.voters=1@n1:9093,2@n2:9093,3@n3:9093";
 
-pub fn repository(files: &[(&str, &str)]) -> Files {
+pub(crate) fn repository(files: &[(&str, &str)]) -> Files {
     within("repo", &files.iter().map(|(name, text)| (name.to_string(), text.to_string())).collect())
 }
 
 /// `expected` is [`PASS`], [`OPEN`], or the cause of the first finding.
 #[track_caller]
-pub fn check(files: &[(&str, &str)], expected: &str) {
+pub(crate) fn check(files: &[(&str, &str)], expected: &str) {
     let report = report(&repository(files), None);
     let answer = match report.result {
         DrillResult::Passed => PASS.to_owned(),
@@ -28,7 +28,7 @@ pub fn check(files: &[(&str, &str)], expected: &str) {
 }
 
 /// Three combined nodes. `#` in `keys` stands for a node's id.
-pub fn compose(variables: &str, keys: &str) -> String {
+pub(crate) fn compose(variables: &str, keys: &str) -> String {
     let node = format!(
         "  n#:\n    image: apache/kafka:4.0.0\n    {keys}\n    \
          environment: {{ <<: *all, KAFKA_NODE_ID: # }}\n"
@@ -50,7 +50,7 @@ fn pods(variables: &str, keys: &str) -> String {
     )
 }
 
-pub fn msk(brokers: &str, settings: &str) -> String {
+pub(crate) fn msk(brokers: &str, settings: &str) -> String {
     format!(
         "resource \"aws_msk_cluster\" \"bus\" {{\n number_of_broker_nodes = {brokers}\n \
          configuration_info {{ arn = aws_msk_configuration.own.arn }}\n}}\n\
@@ -58,7 +58,7 @@ pub fn msk(brokers: &str, settings: &str) -> String {
     )
 }
 
-pub fn topic(arguments: &str) -> String {
+pub(crate) fn topic(arguments: &str) -> String {
     format!("resource \"kafka_topic\" \"it\" {{\n{arguments}\n}}\n")
 }
 

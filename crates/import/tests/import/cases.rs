@@ -6,7 +6,7 @@ use highwater_scenario::{Lang, generation, presets};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub struct Case {
+pub(crate) struct Case {
     pub title: String,
     pub files: Files,
 }
@@ -32,22 +32,22 @@ fn cases_in(path: &Path) -> Vec<Case> {
     text.split("=== ").skip(1).map(case).collect()
 }
 
-pub fn in_file(name: &str) -> Vec<Case> {
+pub(crate) fn in_file(name: &str) -> Vec<Case> {
     cases_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(name))
 }
 
-pub fn in_folder(folder: &str) -> Vec<Case> {
+pub(crate) fn in_folder(folder: &str) -> Vec<Case> {
     paths(folder).iter().flat_map(|path| cases_in(path)).collect()
 }
 
-pub fn all() -> Vec<Case> {
+pub(crate) fn all() -> Vec<Case> {
     let cases = in_folder("cases");
     assert!(cases.len() > 30);
     cases
 }
 
 /// Compares the output of each case in a folder with what `output` makes of its files.
-pub fn check_output(folder: &str, output: impl Fn(&Files) -> String) {
+pub(crate) fn check_output(folder: &str, output: impl Fn(&Files) -> String) {
     for path in paths(folder) {
         let written = |Case { title, files }: Case| {
             let inputs: String =

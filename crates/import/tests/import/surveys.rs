@@ -13,11 +13,11 @@ fn with_survey<T>(files: &Files, work: impl FnOnce(&Survey) -> T) -> T {
     work(&Survey::new(&inputs, &survey::sources(&inputs), None))
 }
 
-pub fn report(files: &Files, known: Option<&Known>) -> DrillReport {
+pub(crate) fn report(files: &Files, known: Option<&Known>) -> DrillReport {
     with_survey(files, |survey| survey.drill(&Options::default(), known)).expect("none is named")
 }
 
-pub fn patched(files: &Files) -> (Patch, Files) {
+pub(crate) fn patched(files: &Files) -> (Patch, Files) {
     let (patch, mut files) =
         (with_survey(files, |it| it.patch(&Options::default())), files.clone());
     for (name, _, new) in &patch.files {
@@ -198,7 +198,7 @@ fn cluster(format: u8, nodes: u8, set: &[(&str, String)]) -> Files {
 }
 
 /// With a file that mentions nothing, so that one file is in a folder too.
-pub fn within(folder: &str, files: &Files) -> Files {
+pub(crate) fn within(folder: &str, files: &Files) -> Files {
     let named = files.iter().map(|(name, text)| (format!("{folder}/{name}"), text.clone()));
     named.chain([(format!("{folder}/notes.txt"), String::new())]).collect()
 }

@@ -20,7 +20,7 @@ const CHANGES_MAX: usize = 2_000;
 type Key<'a> = (&'static str, Option<&'a str>, Option<u16>, i64);
 type Sightings<'a> = BTreeMap<Key<'a>, Millis>;
 /// How far each clock that is off is ahead.
-pub type Skews = BTreeMap<Writer, Millis>;
+pub(crate) type Skews = BTreeMap<Writer, Millis>;
 
 fn keys(fact: &Fact) -> [Option<Key<'_>>; 2] {
     use Kind::*;
@@ -75,7 +75,7 @@ fn difference(one: &Sightings, other: &Sightings) -> Option<Millis> {
 }
 
 /// The clocks that are off, and how far each is ahead of most others.
-pub fn skews(facts: &[Fact]) -> Skews {
+pub(crate) fn skews(facts: &[Fact]) -> Skews {
     let mut seen: BTreeMap<Writer, Sightings> = BTreeMap::new();
     for fact in facts.iter().filter(|fact| !fact.is_old && fact.writer != Writer::Unknown) {
         for key in keys(fact).into_iter().flatten() {

@@ -11,20 +11,20 @@ use highwater_scenario::generation::{self, Generation, LATEST, Quorum, Version};
 use highwater_scenario::keys;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub const MIN_ISR: &str = "min.insync.replicas";
-pub const UNCLEAN: &str = "unclean.leader.election.enable";
+pub(crate) const MIN_ISR: &str = "min.insync.replicas";
+pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
 /// A dump of settings that starts further down isn't given its line numbers.
 const PADDING_MAX: u32 = 10_000_000;
 
 /// What the logs say of a topic's own settings.
 #[derive(Default)]
-pub struct TopicSettings {
+pub(crate) struct TopicSettings {
     /// Each value from when on it was logged.
     pub min_isr: Vec<(Millis, u32, Place)>,
     pub allows_unclean: Option<(bool, Place)>,
 }
 
-pub struct Cluster {
+pub(crate) struct Cluster {
     /// As a node has logged it.
     pub release: Option<Version>,
     /// What `import` makes of the settings. Its files start with those of the logs.
@@ -72,7 +72,7 @@ fn read_settings(logs: &Logs) -> Setup {
 }
 
 impl Cluster {
-    pub fn of(logs: &Logs, facts: &[Fact]) -> Cluster {
+    pub(crate) fn of(logs: &Logs, facts: &[Fact]) -> Cluster {
         let mut setup = read_settings(logs);
         let has = |kind: Kind| facts.iter().any(|fact| fact.kind == kind);
         let logged = facts.iter().rev().filter(|fact| fact.writer != Writer::MetadataLog);
@@ -115,7 +115,12 @@ impl Cluster {
     }
 
     /// Adds every node that a line or a file names.
-    pub fn add_nodes(&mut self, partitions: &[Partition], events: &[Event], elected: &[Election]) {
+    pub(crate) fn add_nodes(
+        &mut self,
+        partitions: &[Partition],
+        events: &[Event],
+        elected: &[Election],
+    ) {
         let is_real = |node: &&import::Node| node.id.origin != Origin::Assumed;
         self.brokers.extend(self.setup.brokers().filter(is_real).map(|node| node.id.value));
         self.brokers.extend(partitions.iter().flat_map(Partition::brokers));
@@ -131,7 +136,7 @@ impl Cluster {
     }
 
     /// The value that the files give a server's setting.
-    pub fn given(&self, name: &str) -> Option<&str> {
+    pub(crate) fn given(&self, name: &str) -> Option<&str> {
         let mut nodes = self.setup.nodes.iter();
         let own = nodes.find_map(|node| node.settings.get(name));
         let setting = own.or(self.setup.cluster.get(name));
@@ -139,13 +144,13 @@ impl Cluster {
     }
 
     /// A timeout as the files give it, or else the release's default.
-    pub fn timeout(&self, name: &str) -> Millis {
+    pub(crate) fn timeout(&self, name: &str) -> Millis {
         let default = || keys::find(name).map(|key| self.setup.kafka.value.default_of(key));
         let value = self.given(name).or_else(default).and_then(|it| it.parse::<u32>().ok());
         value.map_or(0, Millis::from)
     }
 
-    pub fn session_timeout(&self) -> Millis {
+    pub(crate) fn session_timeout(&self) -> Millis {
         self.timeout(match self.has_zookeeper {
             true => "zookeeper.session.timeout.ms",
             false => "broker.session.timeout.ms",
@@ -153,7 +158,7 @@ impl Cluster {
     }
 
     /// A topic's `min.insync.replicas` over time. Empty if nothing says.
-    pub fn min_isr(&self, topic: &str) -> Vec<(Millis, u32)> {
+    pub(crate) fn min_isr(&self, topic: &str) -> Vec<(Millis, u32)> {
         let logged = self.topics.get(topic).map_or(&[][..], |it| &it.min_isr);
         if !logged.is_empty() {
             return logged.iter().map(|(time, count, _)| (*time, *count)).collect();

@@ -14,13 +14,13 @@ const SILENCE_MIN: Millis = 2 * SECOND;
 const WAKING: Millis = 3 * SECOND;
 
 /// Whether a node has got no answer from another for long enough to matter.
-pub fn is_unanswered(fact: &Fact) -> bool {
+pub(crate) fn is_unanswered(fact: &Fact) -> bool {
     let lasts = fact.count >= TIMEOUTS_MIN && fact.until - fact.time >= SILENCE_MIN;
     fact.kind == Kind::FetchFails
         || matches!(fact.kind, Kind::TimesOut | Kind::Unreachable) && lasts
 }
 
-pub fn find(incident: &Incident, facts: &[Fact], faults: &mut Vec<Fault>) {
+pub(crate) fn find(incident: &Incident, facts: &[Fact], faults: &mut Vec<Fault>) {
     blame_leaders(incident, faults);
     for found in stalls(facts).into_iter().chain(unanswering(incident, facts)) {
         let end = found.end.unwrap_or(Millis::MAX).saturating_add(WAKING);

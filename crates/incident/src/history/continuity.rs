@@ -13,7 +13,7 @@ const RETAINED: Millis = 7 * DAY;
 
 /// An offset in a line.
 #[derive(Clone, Copy, Debug)]
-pub struct Mark {
+pub(crate) struct Mark {
     pub offset: i64,
     pub era: u32,
     pub time: Millis,
@@ -22,14 +22,14 @@ pub struct Mark {
 
 /// A partition had records, and then began again or was never seen again. No line has its deletion.
 #[derive(Clone, Copy, Debug)]
-pub struct Reset {
+pub(crate) struct Reset {
     pub reached: Mark,
     pub again: Option<Mark>,
     pub time: Millis,
 }
 
 #[derive(Default)]
-pub struct Continuity {
+pub(crate) struct Continuity {
     /// Each as the truncation that its followers have to make, with the line of the watermark.
     pub short_leaders: Vec<(Truncation, Mark)>,
     pub resets: Vec<Reset>,
@@ -64,7 +64,7 @@ fn reached(fact: &Fact) -> Option<Mark> {
 
 impl Continuity {
     /// `starts` are the events of starting and stopping brokers.
-    pub fn check(&mut self, life: &Lifetime, states: &[State], starts: &[&Event]) {
+    pub(crate) fn check(&mut self, life: &Lifetime, states: &[State], starts: &[&Event]) {
         let is_sole =
             states.iter().all(|it| it.isr.iter().chain(&it.replicas).all(|ids| ids.len() <= 1));
         let ends = life.facts.iter().filter(|it| log_end(it).is_some());
@@ -162,7 +162,7 @@ impl Continuity {
     }
 
     /// What became of a partition's records after its lifetime.
-    pub fn end(&mut self, life: &Lifetime, later: &[Lifetime], starts: &[&Event]) {
+    pub(crate) fn end(&mut self, life: &Lifetime, later: &[Lifetime], starts: &[&Event]) {
         // Without its topic's deletion, only another leader shows that the records are elsewhere.
         let leader =
             life.facts.iter().rfind(|fact| fact.kind == Kind::Leads).map(|fact| fact.writer);

@@ -14,7 +14,7 @@ const ENTRIES_MIN: u64 = 20;
 const SLACK: Millis = 5 * SECOND;
 
 #[derive(Default)]
-pub struct Coverage {
+pub(crate) struct Coverage {
     /// The nodes whose `server.log` is there, which has their truncations.
     pub servers: BTreeSet<u32>,
     /// The nodes whose log of a controller is there, which has the ends of sessions.
@@ -27,7 +27,7 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    pub fn of(logs: &Logs, facts: &[Fact], writers: &[Writer], skews: &Skews) -> Coverage {
+    pub(crate) fn of(logs: &Logs, facts: &[Fact], writers: &[Writer], skews: &Skews) -> Coverage {
         use Kind::*;
         let lacks_levels = logs.files.iter().any(|file| file.known > 0 && file.lacks_levels());
         let mut coverage = Coverage { lacks_levels, ..Coverage::default() };

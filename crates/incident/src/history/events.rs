@@ -6,12 +6,12 @@ use crate::time::{MOMENT, Millis, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A shutdown goes on for at most this long without a line about it.
-pub const STOPPING: Millis = 300 * SECOND;
+pub(crate) const STOPPING: Millis = 300 * SECOND;
 /// Timeouts this close together have one cause. A fetch waits for 30 s by default.
 const UNANSWERED: Millis = 45 * SECOND;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum What {
+pub(crate) enum What {
     Starts,
     /// It finds that it wasn't shut down cleanly.
     Recovers,
@@ -46,18 +46,18 @@ pub enum What {
 }
 
 impl What {
-    pub fn ends_a_process(self) -> bool {
+    pub(crate) fn ends_a_process(self) -> bool {
         matches!(self, What::Stops | What::Stopped | What::Halts | What::NoDisks)
     }
 
     /// Whether the node serves from then on.
-    pub fn is_return(self) -> bool {
+    pub(crate) fn is_return(self) -> bool {
         matches!(self, What::Ready | What::Unfenced | What::Joined)
     }
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Event {
+pub(crate) struct Event {
     pub time: Millis,
     /// `None` if the line doesn't say whose it is.
     pub node: Option<u32>,
@@ -83,7 +83,7 @@ struct Events {
 /// A record about a broker in one of its epochs.
 type Record = (Kind, u32, Option<i64>);
 
-pub fn of(facts: &[Fact]) -> Vec<Event> {
+pub(crate) fn of(facts: &[Fact]) -> Vec<Event> {
     let mut events = Events::default();
     for fact in facts {
         let (own, other) = (fact.writer.node(), fact.values.broker);

@@ -9,7 +9,7 @@ use crate::fact::{Fact, Kind, Place};
 use crate::time::{Millis, SECOND};
 
 /// A process can log for this long before it says that it starts.
-pub const PREAMBLE: Millis = 3 * SECOND / 2;
+pub(crate) const PREAMBLE: Millis = 3 * SECOND / 2;
 /// Lines of different nodes about one thing are this close.
 const SLACK: Millis = 2 * SECOND;
 /// A node that logs for longer than this before it is back wasn't just paused.
@@ -20,7 +20,7 @@ const AT_ONCE: Millis = 50;
 const OF_A_START: [What; 4] = [What::Starts, What::StartFails, What::Ready, What::Registered];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Cause {
+pub(crate) enum Cause {
     /// It logged these itself.
     Stop,
     Halt,
@@ -43,7 +43,7 @@ pub enum Cause {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Fault {
+pub(crate) struct Fault {
     pub node: u32,
     pub cause: Cause,
     /// The likeliest start.
@@ -63,40 +63,40 @@ pub struct Fault {
 }
 
 impl Fault {
-    pub fn new(node: u32, cause: Cause, time: Millis, place: Place) -> Fault {
+    pub(crate) fn new(node: u32, cause: Cause, time: Millis, place: Place) -> Fault {
         let (earliest, end, ready, closed) = Default::default();
         Fault { node, cause, time, earliest, noticed: time, end, ready, closed, place }
     }
 
-    pub fn until(self, end: Option<Millis>) -> Fault {
+    pub(crate) fn until(self, end: Option<Millis>) -> Fault {
         Fault { end, ready: end, ..self }
     }
 
     /// A broker serves while it shuts down, which can take minutes. So that counts only from the
     /// line that shows its end.
-    pub fn down_since(&self) -> Option<(Millis, Place)> {
+    pub(crate) fn down_since(&self) -> Option<(Millis, Place)> {
         if self.cause == Cause::Stop { self.closed } else { Some((self.time, self.place)) }
     }
 
     /// When a line shows that it had ended. The last complaint about a node shows no such thing.
-    pub fn over_by(&self) -> Option<Millis> {
+    pub(crate) fn over_by(&self) -> Option<Millis> {
         self.end.filter(|_| !matches!(self.cause, Cause::Unknown | Cause::NoAnswer(_)))
     }
 
     /// Otherwise the node has logged it itself.
-    pub fn is_inferred(&self) -> bool {
+    pub(crate) fn is_inferred(&self) -> bool {
         !matches!(
             self.cause,
             Cause::Stop | Cause::Halt | Cause::Disk | Cause::GivesUp | Cause::Stall
         )
     }
 
-    pub fn is_pause(&self) -> bool {
+    pub(crate) fn is_pause(&self) -> bool {
         matches!(self.cause, Cause::Silent | Cause::Stall)
     }
 
     /// Whether its process is known not to have run.
-    pub fn stops_it(&self) -> bool {
+    pub(crate) fn stops_it(&self) -> bool {
         self.is_pause() || matches!(self.cause, Cause::Stop | Cause::Halt | Cause::Crash)
     }
 }
@@ -112,7 +112,7 @@ struct Node<'a> {
     failed: &'a [Span],
 }
 
-pub fn of(incident: &Incident, facts: &[Fact]) -> Vec<Fault> {
+pub(crate) fn of(incident: &Incident, facts: &[Fact]) -> Vec<Fault> {
     let (mut faults, failed) = (Vec::new(), &incident.failed);
     for (id, signs) in &signs::by_node(incident, facts) {
         let events = incident.events.iter().filter(|event| event.node == Some(*id)).collect();
@@ -147,7 +147,7 @@ fn lines_around(activity: &[Span], time: Millis) -> (Option<Millis>, Option<Mill
 }
 
 /// The last line of the process before a start. The starts that `failed` are other processes.
-pub fn last_line(activity: &[Span], failed: &[Span], start: Millis) -> Option<Millis> {
+pub(crate) fn last_line(activity: &[Span], failed: &[Span], start: Millis) -> Option<Millis> {
     let mut last = lines_around(activity, start - PREAMBLE).0?;
     for (from, to) in failed.iter().rev() {
         if (*from..=to + RETURN_MAX).contains(&last) {

@@ -9,13 +9,13 @@ use crate::time::{Millis, SECOND};
 const MARGIN: Millis = 30 * SECOND;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Hole {
+pub(crate) struct Hole {
     pub span: Span,
     /// A line at its edge.
     pub place: Place,
 }
 
-pub fn of(incident: &Incident, facts: &[Fact]) -> Vec<Hole> {
+pub(crate) fn of(incident: &Incident, facts: &[Fact]) -> Vec<Hole> {
     let mut all = Vec::new();
     for (node, activity) in &incident.activity {
         let own = incident.events.iter().filter(|event| event.node == Some(*node));

@@ -33,7 +33,7 @@ struct Found {
 
 /// Drops the proposal with which a broker's lines end, if ZooKeeper has just refused another of its
 /// proposals. The next line could refuse this one too.
-pub fn drop_undecided(facts: &mut Vec<Fact>) {
+pub(crate) fn drop_undecided(facts: &mut Vec<Fact>) {
     let mut last: BTreeMap<Writer, (Kind, Option<Place>)> = BTreeMap::new();
     for fact in facts.iter() {
         let was_refused = last.get(&fact.writer).is_some_and(|(kind, _)| *kind == Kind::Refused);
@@ -44,7 +44,7 @@ pub fn drop_undecided(facts: &mut Vec<Fact>) {
 }
 
 /// The states that the facts of one partition show.
-pub fn sightings(facts: &[&Fact], logs_success: bool) -> Vec<Sighting> {
+pub(crate) fn sightings(facts: &[&Fact], logs_success: bool) -> Vec<Sighting> {
     let mut found = Found { sightings: Vec::new(), doubtful: None, logs_success };
     let mut beliefs: BTreeMap<Writer, Belief> = BTreeMap::new();
     for fact in facts {
@@ -67,7 +67,7 @@ pub fn sightings(facts: &[&Fact], logs_success: bool) -> Vec<Sighting> {
 }
 
 /// A leader doesn't log that its ISR was accepted if the new metadata reach it before the answer.
-pub fn mark_own(states: &mut [State], facts: &[&Fact]) {
+pub(crate) fn mark_own(states: &mut [State], facts: &[&Fact]) {
     for fact in facts.iter().filter(|fact| fact.kind == Kind::Shrinks) {
         let first = states.partition_point(|state| state.time < fact.time - SECOND);
         let soon = states[first..].iter_mut().take_while(|it| it.time < fact.time + ANSWER_MAX);

@@ -6,7 +6,7 @@ use crate::time::{MOMENT, Millis, SECOND};
 use std::collections::BTreeMap;
 
 /// The facts of each cluster. The next one has another id, or a controller of an earlier epoch.
-pub fn eras(mut facts: Vec<Fact>, families: &[usize]) -> Vec<Vec<Fact>> {
+pub(crate) fn eras(mut facts: Vec<Fact>, families: &[usize]) -> Vec<Vec<Fact>> {
     let (mut id, mut elected, mut starts) = (None, BTreeMap::new(), vec![0]);
     for (index, fact) in facts.iter().enumerate() {
         // Only the lines of one machine are sure to be in order.
@@ -43,7 +43,7 @@ pub fn eras(mut facts: Vec<Fact>, families: &[usize]) -> Vec<Vec<Fact>> {
 
 /// One partition, from its creation to its deletion or to the end of its cluster.
 #[derive(Default)]
-pub struct Lifetime<'a> {
+pub(crate) struct Lifetime<'a> {
     /// Never empty.
     pub facts: Vec<&'a Fact>,
     pub id: Option<&'a str>,
@@ -72,14 +72,14 @@ impl Lifetime<'_> {
     }
 
     /// The deletion of a replica, if no state follows it.
-    pub fn removed(&self) -> Option<&Fact> {
+    pub(crate) fn removed(&self) -> Option<&Fact> {
         let last = self.facts.iter().rfind(|it| it.kind == Kind::Removed || it.has_state());
         last.copied().filter(|fact| fact.kind == Kind::Removed)
     }
 }
 
 /// `facts` are those of one name, and the deletions of its topic.
-pub fn of<'a>(facts: &[&'a Fact]) -> Vec<Lifetime<'a>> {
+pub(crate) fn of<'a>(facts: &[&'a Fact]) -> Vec<Lifetime<'a>> {
     let mut all: Vec<Lifetime> = Vec::new();
     for fact in facts {
         let id = fact.values.topic_id.as_deref();

@@ -12,7 +12,7 @@ const START: usize = 130;
 const END: usize = 100;
 
 /// A text's first line, without passwords.
-pub fn sample(text: &str) -> String {
+pub(crate) fn sample(text: &str) -> String {
     let first = text.lines().next().unwrap_or_default().trim_start_matches([' ', ']', '"', ',']);
     // Kafka quotes the word at which it can't parse a JAAS configuration, and that can be a
     // password.
@@ -27,7 +27,7 @@ pub fn sample(text: &str) -> String {
 }
 
 /// An exception that only wraps another explains nothing.
-pub fn entry(text: &str) -> Option<&'static Error> {
+pub(crate) fn entry(text: &str) -> Option<&'static Error> {
     errors(text).into_iter().find(|error| !error.is_wrapper())
 }
 
@@ -52,7 +52,7 @@ fn explain(notice: &mut Notice) {
 }
 
 /// Errors before warnings, and then the frequent before the rare.
-pub fn of(logged: &Notices, files: &[File]) -> Vec<Notice> {
+pub(crate) fn of(logged: &Notices, files: &[File]) -> Vec<Notice> {
     let mut by_shape: BTreeMap<&str, Notice> = BTreeMap::new();
     for ((shape, _), notice) in logged {
         let same = by_shape.entry(shape).and_modify(|it| it.absorb(notice.clone()));

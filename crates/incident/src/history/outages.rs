@@ -8,7 +8,7 @@ use crate::fact::Leader;
 use crate::time::Millis;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Outage {
+pub(crate) enum Outage {
     /// The controller had no leader for it.
     Leaderless,
     /// That, or its leader was down or silent.
@@ -20,7 +20,7 @@ pub enum Outage {
 }
 
 impl Outage {
-    pub const ALL: [Outage; 4] =
+    pub(crate) const ALL: [Outage; 4] =
         [Outage::Leaderless, Outage::LeaderDown, Outage::AcrossGap, Outage::BelowMinimum];
 }
 

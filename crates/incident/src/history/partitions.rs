@@ -13,7 +13,7 @@ use crate::time::{MOMENT, Millis, SECOND};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
-pub struct Partition {
+pub(crate) struct Partition {
     pub topic: String,
     pub index: u16,
     pub states: Vec<State>,
@@ -30,7 +30,7 @@ pub struct Partition {
 
 /// What a line says of a replica's log.
 #[derive(Clone, Copy, Debug)]
-pub struct Offsets {
+pub(crate) struct Offsets {
     pub time: Millis,
     pub broker: u32,
     pub log_end: i64,
@@ -38,11 +38,11 @@ pub struct Offsets {
 
 impl Partition {
     /// `orders/0`
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         format!("{}/{}", self.topic, self.index)
     }
 
-    pub fn says_anything(&self) -> bool {
+    pub(crate) fn says_anything(&self) -> bool {
         let continues = self.continuity.resets.is_empty() && self.continuity.unseen.is_empty();
         !(self.states.is_empty()
             && self.truncations.is_empty()
@@ -50,12 +50,12 @@ impl Partition {
             && continues)
     }
 
-    pub fn errors_of(&self, kind: Kind) -> impl Iterator<Item = &Fact> {
+    pub(crate) fn errors_of(&self, kind: Kind) -> impl Iterator<Item = &Fact> {
         self.errors.iter().filter(move |fact| fact.kind == kind)
     }
 
     /// Every broker that is known to have had a replica.
-    pub fn brokers(&self) -> BTreeSet<u32> {
+    pub(crate) fn brokers(&self) -> BTreeSet<u32> {
         let mut all: BTreeSet<u32> = self.offsets.iter().map(|it| it.broker).collect();
         for state in &self.states {
             all.extend(state.replicas.iter().chain(&state.isr).flatten());
@@ -65,7 +65,7 @@ impl Partition {
     }
 
     /// Each state with its time, and whether changes are missing within that.
-    pub fn stretches(&self, end: Millis) -> impl Iterator<Item = (&State, Span, bool)> {
+    pub(crate) fn stretches(&self, end: Millis) -> impl Iterator<Item = (&State, Span, bool)> {
         self.states.iter().enumerate().map(move |(index, state)| {
             let next = self.states.get(index + 1);
             let until = next.map_or(end.max(state.time), |next| next.time);
@@ -79,19 +79,19 @@ impl Partition {
     }
 
     /// When its leader or ISR is unknown, after its first state.
-    pub fn gaps(&self, end: Millis) -> Vec<Span> {
+    pub(crate) fn gaps(&self, end: Millis) -> Vec<Span> {
         let all = self.stretches(end).filter(|(state, _, gap)| *gap || state.whole().is_none());
         all.map(|(_, span, _)| span).collect()
     }
 
     /// Whether a replica has truncated below its high watermark, or a leader has begun below one.
-    pub fn loses_committed(&self) -> bool {
+    pub(crate) fn loses_committed(&self) -> bool {
         self.truncations.iter().any(|it| it.committed.is_some())
             || !self.continuity.short_leaders.is_empty()
     }
 
     /// Each state but a lifetime's first, after the one before it.
-    pub fn changes(&self) -> impl Iterator<Item = (&State, &State)> {
+    pub(crate) fn changes(&self) -> impl Iterator<Item = (&State, &State)> {
         self.states.iter().zip(self.states.iter().skip(1)).filter(|(before, state)| {
             before.ends.is_none() && !before.is_doubtful && !state.is_doubtful
         })
@@ -107,7 +107,7 @@ struct Surroundings<'a> {
     ends: BTreeMap<u32, Millis>,
 }
 
-pub fn of(facts: &[Fact], events: &[Event], cluster: &Cluster) -> Vec<Partition> {
+pub(crate) fn of(facts: &[Fact], events: &[Event], cluster: &Cluster) -> Vec<Partition> {
     let mut by_name: BTreeMap<(&str, u16), Vec<&Fact>> = BTreeMap::new();
     for fact in facts.iter().filter(|it| !matches!(it.kind, Kind::Settings | Kind::Recovers)) {
         match (fact.values.topic.as_deref(), fact.values.index) {

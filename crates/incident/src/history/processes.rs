@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 const AT_ONCE: Millis = 5 * SECOND;
 
 /// Returns the times of the starts that failed. `facts` are in the order of time.
-pub fn assign(facts: &mut Vec<Fact>, writers: &Writers) -> Vec<Span> {
+pub(crate) fn assign(facts: &mut Vec<Fact>, writers: &Writers) -> Vec<Span> {
     let mut families: BTreeMap<usize, Vec<&mut Fact>> = BTreeMap::new();
     for fact in facts.iter_mut() {
         families.entry(writers.families[fact.stream]).or_default().push(fact);

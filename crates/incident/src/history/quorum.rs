@@ -18,7 +18,7 @@ const ASKS_WITHIN: Millis = 30 * SECOND;
 const ELECTION_MAX: Millis = 8 * SECOND;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Election {
+pub(crate) struct Election {
     pub time: Millis,
     pub node: u32,
     pub epoch: i64,
@@ -26,7 +26,7 @@ pub struct Election {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct NoMajority {
+pub(crate) struct NoMajority {
     pub span: Span,
     /// The voter that found none, if the others aren't known to have been down.
     pub asker: Option<u32>,
@@ -39,7 +39,7 @@ fn is_replayed(kind: Kind) -> bool {
 }
 
 /// Marks the records that a controller replays in one go after its start.
-pub fn mark_old(facts: &mut [Fact]) {
+pub(crate) fn mark_old(facts: &mut [Fact]) {
     // The nodes that are catching up: by when their next record has to come, and whether one has.
     let mut starting: BTreeMap<Writer, (Millis, bool)> = BTreeMap::new();
     let mut latest = None;
@@ -72,7 +72,7 @@ pub fn mark_old(facts: &mut [Fact]) {
 /// The active controller logs its records before they are committed. One that wakes from a pause
 /// fences brokers before it learns that it was replaced. If such a record was committed after all,
 /// the other controllers log it too.
-pub fn drop_uncommitted(facts: &mut Vec<Fact>) {
+pub(crate) fn drop_uncommitted(facts: &mut Vec<Fact>) {
     let elections = elections(facts);
     let mut doubtful: BTreeMap<Writer, Vec<Span>> = BTreeMap::new();
     for fact in facts.iter().filter(|it| matches!(it.kind, Kind::Renounces | Kind::NoMajority)) {
@@ -101,7 +101,7 @@ pub fn drop_uncommitted(facts: &mut Vec<Fact>) {
 }
 
 /// The active controller of each epoch, in the order of the epochs.
-pub fn elections(facts: &[Fact]) -> Vec<Election> {
+pub(crate) fn elections(facts: &[Fact]) -> Vec<Election> {
     let mut by_epoch = BTreeMap::new();
     for fact in facts {
         let node = match fact.kind {
@@ -122,7 +122,7 @@ pub fn elections(facts: &[Fact]) -> Vec<Election> {
 }
 
 /// When most voters were down, or a voter asked for votes in vain and nothing was decided.
-pub fn without_majority(incident: &Incident, facts: &[Fact]) -> Vec<NoMajority> {
+pub(crate) fn without_majority(incident: &Incident, facts: &[Fact]) -> Vec<NoMajority> {
     let down = most_are_down(incident);
     let mut found = down.clone();
     for era in facts.chunk_by(|one, next| one.era == next.era) {

@@ -18,7 +18,7 @@ const FLAPS_MIN: usize = 3;
 const FLAPS_WITHIN: Millis = 600 * SECOND;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Truncation {
+pub(crate) struct Truncation {
     pub time: Millis,
     pub place: Place,
     pub broker: Option<u32>,
@@ -30,7 +30,7 @@ pub struct Truncation {
 }
 
 /// The offsets and the truncations among a partition's facts.
-pub fn logs(facts: &[&Fact]) -> (Vec<Offsets>, Vec<Truncation>) {
+pub(crate) fn logs(facts: &[&Fact]) -> (Vec<Offsets>, Vec<Truncation>) {
     use Kind::*;
     let (mut offsets, mut truncations) = (Vec::new(), Vec::<Truncation>::new());
     let mut ends: BTreeMap<Writer, (Millis, i64)> = BTreeMap::new();
@@ -168,12 +168,12 @@ impl Partition {
 
 impl State {
     /// The members of an earlier ISR that this one is known to lack.
-    pub fn dropped_since<'a>(&'a self, before: &'a State) -> impl Iterator<Item = u32> + 'a {
+    pub(crate) fn dropped_since<'a>(&'a self, before: &'a State) -> impl Iterator<Item = u32> + 'a {
         let lacks = |id: &u32| self.isr.as_ref().is_some_and(|isr| !isr.contains(id));
         before.isr.iter().flatten().copied().filter(lacks)
     }
 }
 
-pub fn total(spans: &[Span]) -> Millis {
+pub(crate) fn total(spans: &[Span]) -> Millis {
     spans.iter().map(|(from, to)| to - from).sum()
 }

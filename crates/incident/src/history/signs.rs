@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 const FETCH_TIMEOUT: Millis = 2 * SECOND;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Reaction {
+pub(crate) enum Reaction {
     /// Its session ended.
     Session,
     /// This leader dropped it from an ISR.
@@ -20,7 +20,7 @@ pub enum Reaction {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Sign {
+pub(crate) struct Sign {
     pub time: Millis,
     pub place: Place,
     pub of: Reaction,
@@ -33,7 +33,7 @@ pub struct Sign {
 impl Sign {
     /// When the failure probably began. A leader checks its followers twice per timeout, and a
     /// session counts from the last heartbeat.
-    pub fn onset(&self) -> Millis {
+    pub(crate) fn onset(&self) -> Millis {
         match self.of {
             Reaction::Lag(_) => self.time - self.timeout * 5 / 4,
             Reaction::Session => self.time - self.timeout * 19 / 20,
@@ -42,14 +42,14 @@ impl Sign {
     }
 
     /// When it began at the latest.
-    pub fn latest_onset(&self) -> Millis {
+    pub(crate) fn latest_onset(&self) -> Millis {
         self.time - self.timeout * 3 / 5
     }
 }
 
 /// Each list is in the order of time.
 #[derive(Default)]
-pub struct Signs {
+pub(crate) struct Signs {
     pub failures: Vec<Sign>,
     /// When it was unfenced, or joined an ISR.
     pub returns: Vec<Millis>,
@@ -71,7 +71,7 @@ impl Incident {
     }
 }
 
-pub fn by_node(incident: &Incident, facts: &[Fact]) -> BTreeMap<u32, Signs> {
+pub(crate) fn by_node(incident: &Incident, facts: &[Fact]) -> BTreeMap<u32, Signs> {
     let mut all: BTreeMap<u32, Signs> = BTreeMap::new();
     let cluster = &incident.cluster;
     let (session, lag) = (cluster.session_timeout(), cluster.timeout("replica.lag.time.max.ms"));

@@ -12,7 +12,7 @@ const AHEAD: usize = 8;
 const LATE_MAX: Millis = 600 * SECOND;
 
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub(crate) struct State {
     /// When it was first logged. It began then, or earlier.
     pub time: Millis,
     pub place: Place,
@@ -39,7 +39,7 @@ pub struct State {
 
 /// How far a sighting can be trusted, the best first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Trust {
+pub(crate) enum Trust {
     Read,
     /// A leader's proposal that nothing refused, or the ISR that it started from.
     Derived,
@@ -47,14 +47,14 @@ pub enum Trust {
     Old,
 }
 
-pub struct Sighting {
+pub(crate) struct Sighting {
     pub state: State,
     pub trust: Trust,
     /// The sightings of one witness are in the order in which the states were written.
     pub witness: (Writer, Kind),
 }
 
-pub fn sorted(ids: &Option<Vec<u32>>) -> Option<Vec<u32>> {
+pub(crate) fn sorted(ids: &Option<Vec<u32>>) -> Option<Vec<u32>> {
     let mut ids = ids.clone()?;
     ids.sort_unstable();
     Some(ids)
@@ -65,7 +65,7 @@ fn agree<T: PartialEq>(one: Option<T>, other: Option<T>) -> bool {
 }
 
 impl State {
-    pub fn of(fact: &Fact) -> State {
+    pub(crate) fn of(fact: &Fact) -> State {
         let values = fact.values.clone();
         let is_own = matches!(fact.kind, Kind::Leads | Kind::Updated | Kind::Proposes);
         let own = fact.writer.node().filter(|_| is_own || fact.kind == Kind::Shrinks);
@@ -87,7 +87,7 @@ impl State {
     }
 
     /// Its leader and its ISR in ascending order, if both are known.
-    pub fn whole(&self) -> Option<(Leader, Vec<u32>)> {
+    pub(crate) fn whole(&self) -> Option<(Leader, Vec<u32>)> {
         (self.leader != Leader::Unknown).then_some((self.leader, sorted(&self.isr)?))
     }
 
@@ -121,13 +121,13 @@ impl State {
         self.is_by_leader |= other.is_by_leader;
     }
 
-    pub fn is_next_after(&self, before: &State) -> bool {
+    pub(crate) fn is_next_after(&self, before: &State) -> bool {
         before.version.is_some_and(|version| self.version == Some(version + 1))
     }
 }
 
 /// `sightings` are in the order of time.
-pub fn in_order(sightings: Vec<Sighting>, has_zookeeper: bool) -> Vec<State> {
+pub(crate) fn in_order(sightings: Vec<Sighting>, has_zookeeper: bool) -> Vec<State> {
     let (numbered, mut others): (Vec<_>, Vec<_>) =
         sightings.into_iter().partition(|it| it.state.version.is_some());
     let mut states = by_version(numbered);
@@ -239,7 +239,7 @@ fn number(states: &mut [State]) {
 }
 
 /// Fills in what a state must share with the one before it, and marks gaps in the leader epochs.
-pub fn fill(states: &mut [State], has_zookeeper: bool) {
+pub(crate) fn fill(states: &mut [State], has_zookeeper: bool) {
     for index in 1..states.len() {
         let [before, state] = &mut states[index - 1..=index] else { continue };
         let is_next = state.is_next_after(before);

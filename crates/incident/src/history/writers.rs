@@ -7,7 +7,7 @@ use crate::read::Activity;
 use crate::time::Millis;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub struct Writers {
+pub(crate) struct Writers {
     /// By stream: who wrote its lines that name nobody.
     pub of_streams: Vec<Writer>,
     /// By stream: the first stream of its machine or its container.
@@ -30,7 +30,7 @@ fn named(stream: &Stream) -> BTreeSet<u32> {
 }
 
 /// Lines that name nobody are a node's only if no other node wrote into their files.
-pub fn of(logs: &Logs) -> Writers {
+pub(crate) fn of(logs: &Logs) -> Writers {
     let mut firsts = BTreeMap::new();
     let first = |(index, stream)| {
         family(stream, logs).map_or(index, |it| *firsts.entry(it).or_insert(index))
@@ -61,7 +61,7 @@ pub fn of(logs: &Logs) -> Writers {
 }
 
 /// When each node has lines, and when the logs begin and end.
-pub fn activity(
+pub(crate) fn activity(
     logs: &Logs,
     writers: &[Writer],
     skews: &Skews,

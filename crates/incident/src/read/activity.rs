@@ -8,18 +8,18 @@ const SILENCE: Millis = SECOND;
 
 /// Stretches of time with lines in them. There is at least one.
 #[derive(Clone, Debug)]
-pub struct Activity {
+pub(crate) struct Activity {
     /// The ends by the starts. They can overlap until [`Activity::joined`].
     earlier: BTreeMap<Millis, Millis>,
     open: (Millis, Millis),
 }
 
 impl Activity {
-    pub fn at(time: Millis) -> Activity {
+    pub(crate) fn at(time: Millis) -> Activity {
         Activity { earlier: BTreeMap::new(), open: (time, time) }
     }
 
-    pub fn note(&mut self, time: Millis) {
+    pub(crate) fn note(&mut self, time: Millis) {
         let (from, to) = self.open;
         if (from..=to + SILENCE).contains(&time) {
             self.open.1 = to.max(time);
@@ -29,23 +29,23 @@ impl Activity {
         }
     }
 
-    pub fn stretches(&self) -> impl Iterator<Item = (Millis, Millis)> {
+    pub(crate) fn stretches(&self) -> impl Iterator<Item = (Millis, Millis)> {
         self.earlier.iter().map(|(from, to)| (*from, *to)).chain([self.open])
     }
 
     /// `None` if `moved` leaves nothing.
-    pub fn moved(&self, moved: impl Fn(Millis) -> Option<Millis>) -> Option<Activity> {
+    pub(crate) fn moved(&self, moved: impl Fn(Millis) -> Option<Millis>) -> Option<Activity> {
         let all = self.stretches().filter_map(|(from, to)| moved(from).zip(moved(to)));
         let mut earlier: BTreeMap<Millis, Millis> = all.collect();
         Some(Activity { open: earlier.pop_last()?, earlier })
     }
 
-    pub fn last(&self) -> Millis {
+    pub(crate) fn last(&self) -> Millis {
         self.stretches().map(|(_, to)| to).max().unwrap_or(self.open.1)
     }
 
     /// Stretches in order and apart.
-    pub fn joined(mut stretches: Vec<(Millis, Millis)>) -> Vec<(Millis, Millis)> {
+    pub(crate) fn joined(mut stretches: Vec<(Millis, Millis)>) -> Vec<(Millis, Millis)> {
         stretches.sort_unstable();
         stretches.dedup_by(|next, kept| {
             let touches = next.0 <= kept.1 + SILENCE;

@@ -10,7 +10,7 @@ const DISORDER: Millis = 120 * SECOND;
 
 /// The clock of one stream.
 #[derive(Debug, Default)]
-pub struct Clock {
+pub(crate) struct Clock {
     last: Option<Millis>,
     /// The midnights that times without a day have passed.
     days: Millis,
@@ -19,11 +19,11 @@ pub struct Clock {
 }
 
 impl Clock {
-    pub fn has_run(&self) -> bool {
+    pub(crate) fn has_run(&self) -> bool {
         self.last.is_some()
     }
 
-    pub fn read(&mut self, time: Millis) -> Millis {
+    pub(crate) fn read(&mut self, time: Millis) -> Millis {
         let last = self.last.replace(time).unwrap_or(time);
         if !time::has_date(time) {
             self.days += Millis::from(last - time > DAY / 2 && !time::has_date(last));
@@ -39,7 +39,7 @@ impl Clock {
 
 /// Goes on counting after an hour that repeats, and leaves out the lines that can't be put in order
 /// with the others. Those without any time have their line's number as one.
-pub fn align(logs: &mut Logs) {
+pub(crate) fn align(logs: &mut Logs) {
     let precision = |time: Millis| u8::from(time >= DAY) + u8::from(time::has_date(time));
     let best = logs.facts.iter().map(|fact| precision(fact.time)).max();
     let best = best.or(logs.notices.values().map(|notice| precision(notice.time)).max());

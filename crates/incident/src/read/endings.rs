@@ -15,12 +15,12 @@ static HINTS: LazyLock<[Finder; 5]> =
     LazyLock::new(|| ["Exception", "Error", "error ", "ailed", "nable to"].map(Finder::new));
 
 /// Whether a text has an exception, or an error of the catalogue.
-pub fn is_error(text: &str) -> bool {
+pub(crate) fn is_error(text: &str) -> bool {
     highwater_lookup::exception(text).is_some() || entry(text).is_some()
 }
 
 /// The same for the message of an entry. There are too many to search the catalogue for each.
-pub fn has_error(message: &[u8]) -> bool {
+pub(crate) fn has_error(message: &[u8]) -> bool {
     let is_in_name = |at: usize| at > 0 && message[at - 1].is_ascii_uppercase();
     let may_have = HINTS.iter().any(|hint| hint.find(message).is_some())
         || memchr::memchr_iter(b'_', message).any(is_in_name);
@@ -28,14 +28,14 @@ pub fn has_error(message: &[u8]) -> bool {
 }
 
 /// Whether a line may say how a process ended.
-pub fn is_ending(line: &str) -> bool {
+pub(crate) fn is_ending(line: &str) -> bool {
     const WORDS: [&str; 7] = ["exit", "kill", "signal", " fault", "fatal", "terminat", "abort"];
     let lower = line.to_ascii_lowercase();
     WORDS.iter().any(|word| lower.contains(word)) || is_error(line)
 }
 
 /// Whether a line is a part of a stack trace or of a list of settings, or has no words.
-pub fn continues(line: &str) -> bool {
+pub(crate) fn continues(line: &str) -> bool {
     let starts = [" ", "\t", "at ", "... ", "(", "Caused by: ", "Suppressed: "];
     starts.iter().any(|start| line.starts_with(start))
         || line.split(' ').nth(1) == Some("=")

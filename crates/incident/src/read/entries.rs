@@ -27,7 +27,7 @@ const CONFIG_HEADING: &str = "KafkaConfig values:";
 static HEADING: LazyLock<Finder> = LazyLock::new(|| Finder::new(CONFIG_HEADING));
 
 #[derive(Default)]
-pub struct Entries {
+pub(crate) struct Entries {
     pub logs: Logs,
     /// With it, no line is read for its meaning.
     pub quote: Option<Quote>,
@@ -57,19 +57,19 @@ enum Continued {
 
 impl Entries {
     /// Returns the file's index.
-    pub fn open(&mut self, name: &str) -> usize {
+    pub(crate) fn open(&mut self, name: &str) -> usize {
         (self.header, self.streams, self.time) = (None, Vec::new(), 0);
         self.program = name.contains("connect.log").then_some("Kafka Connect");
         self.logs.files.push(File { name: name.to_owned(), ..File::default() });
         self.logs.files.len() - 1
     }
 
-    pub fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         self.end_entries(|_| true);
         self.streams.clone().into_iter().for_each(|stream| self.keep_ending(stream, true));
     }
 
-    pub fn file(&mut self) -> &mut File {
+    pub(crate) fn file(&mut self) -> &mut File {
         self.logs.files.last_mut().expect("a file is open")
     }
 
@@ -86,7 +86,7 @@ impl Entries {
         }
     }
 
-    pub fn line(&mut self, number: u32, line: &[u8]) {
+    pub(crate) fn line(&mut self, number: u32, line: &[u8]) {
         if let Some((quote, file)) = self.quote.as_mut().zip(self.logs.files.last()) {
             return quote.take(&file.name, number, line);
         }

@@ -31,7 +31,7 @@ const SOURCES: [&str; 17] = [
 ];
 
 /// One entry of a log.
-pub struct Record {
+pub(crate) struct Record {
     /// The message, or a whole line in Kafka's layout. It may have several lines.
     pub text: String,
     pub label: String,
@@ -40,13 +40,13 @@ pub struct Record {
 }
 
 /// Whether a line may be the first of a document.
-pub fn opens(line: &[u8]) -> bool {
+pub(crate) fn opens(line: &[u8]) -> bool {
     let inner = line.strip_prefix(b"[").map_or(line, <[u8]>::trim_ascii_start);
     line == b"[" || inner.starts_with(b"{")
 }
 
 /// `None` if the text is no JSON, or has no message.
-pub fn read(text: &[u8]) -> Option<Vec<Record>> {
+pub(crate) fn read(text: &[u8]) -> Option<Vec<Record>> {
     // `kubectl logs --timestamps` puts its own time first.
     let text = time::parse(text).map_or(text, |(_, rest)| rest.trim_ascii_start());
     let document: Value = opens(text).then(|| serde_json::from_slice(text).ok())??;
@@ -55,7 +55,7 @@ pub fn read(text: &[u8]) -> Option<Vec<Record>> {
 
 /// Cuts a text before and after each whole record of a list. A document that was cut off, or an
 /// excerpt of one, is no JSON, but those pieces are.
-pub fn pieces(text: &[u8]) -> Vec<&[u8]> {
+pub(crate) fn pieces(text: &[u8]) -> Vec<&[u8]> {
     let (mut pieces, mut start, mut read_to) = (Vec::new(), 0, 0);
     for open in memchr::memchr_iter(b'{', text) {
         if open < read_to || !matches!(text[..open].trim_ascii_end(), [] | [.., b'[' | b',']) {
@@ -74,7 +74,7 @@ pub fn pieces(text: &[u8]) -> Vec<&[u8]> {
 }
 
 /// Whether a text is JSON as far as it goes, but lacks its end.
-pub fn breaks_off(text: &[u8]) -> bool {
+pub(crate) fn breaks_off(text: &[u8]) -> bool {
     let read = serde_json::from_slice::<serde::de::IgnoredAny>(text.trim_ascii_end());
     read.is_err_and(|error| error.is_eof())
 }
@@ -117,7 +117,7 @@ fn record(object: &Value) -> Option<Record> {
 const HEADER_LINES: u32 = 5;
 
 /// The columns of a table.
-pub struct Header {
+pub(crate) struct Header {
     /// The name of each column in the lists above, if it has one.
     names: Vec<Option<&'static str>>,
     delimiter: u8,
@@ -138,7 +138,7 @@ fn known_name(cell: &str) -> Option<&'static str> {
 
 impl Header {
     /// `None` if no column has the message. Below the first line, it takes a second known column.
-    pub fn of(number: u32, line: &[u8]) -> Option<Header> {
+    pub(crate) fn of(number: u32, line: &[u8]) -> Option<Header> {
         // A reader of CSV costs as much to build as a thousand lines do to read.
         let is_message = |word: &[u8]| {
             MESSAGES.iter().any(|it| word.trim_ascii().eq_ignore_ascii_case(it.as_bytes()))
@@ -155,7 +155,7 @@ impl Header {
     }
 
     /// `None` too if the row has more cells than the header, since its message may be cut.
-    pub fn read(&self, row: &[u8]) -> Option<Record> {
+    pub(crate) fn read(&self, row: &[u8]) -> Option<Record> {
         let cells = cells(row, self.delimiter);
         if cells.iter().skip(self.names.len()).any(|cell| !cell.is_empty()) {
             return None;

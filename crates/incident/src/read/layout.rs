@@ -18,7 +18,7 @@ const LEVELS: [(&[u8], Level); 8] = [
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
-pub enum Level {
+pub(crate) enum Level {
     #[default]
     Info,
     Warning,
@@ -27,7 +27,7 @@ pub enum Level {
 
 impl Level {
     /// The level that is the first word of a text, and the text after it.
-    pub fn at_start(text: &[u8]) -> Option<(Level, &[u8])> {
+    pub(crate) fn at_start(text: &[u8]) -> Option<(Level, &[u8])> {
         let (rest, level) =
             LEVELS.iter().find_map(|(word, level)| Some((text.strip_prefix(*word)?, *level)))?;
         let is_word = !rest.first().is_some_and(|it| it.is_ascii_alphanumeric() || *it == b'_');
@@ -36,14 +36,14 @@ impl Level {
 }
 
 /// What a line has before its message, and the text that has the message.
-pub struct Entry<'a> {
+pub(crate) struct Entry<'a> {
     pub time: Option<Millis>,
     pub level: Option<Level>,
     pub text: &'a [u8],
 }
 
 /// A line in the layout that Kafka ships: `[2024-05-01 03:10:00,123] INFO ...`.
-pub fn plain(line: &[u8]) -> Option<Entry<'_>> {
+pub(crate) fn plain(line: &[u8]) -> Option<Entry<'_>> {
     let (time, rest) = time::parse(line.strip_prefix(b"[")?)?;
     let (level, rest) = Level::at_start(rest.strip_prefix(b"]")?.trim_ascii_start())?;
     Some(Entry { time: Some(time), level: Some(level), text: rest.trim_ascii_start() })
@@ -51,7 +51,7 @@ pub fn plain(line: &[u8]) -> Option<Entry<'_>> {
 
 /// The program that wrote a message, if its logger is not a broker's. Kafka's scripts give all of
 /// them one folder, and ZooKeeper the broker's own `server.log`.
-pub fn other_program(message: &[u8]) -> Option<&'static str> {
+pub(crate) fn other_program(message: &[u8]) -> Option<&'static str> {
     let logger = &message[memchr::memrchr(b'(', message)? + 1..];
     match logger.strip_prefix(b"org.apache.zookeeper.") {
         Some(class) => {
@@ -66,7 +66,7 @@ pub fn other_program(message: &[u8]) -> Option<&'static str> {
 }
 
 /// Where the words of a line's head begin.
-pub fn words(line: &[u8]) -> impl Iterator<Item = usize> {
+pub(crate) fn words(line: &[u8]) -> impl Iterator<Item = usize> {
     let is_gap = |byte: u8| b" \t\"|,=[(".contains(&byte);
     let is_start = move |at: &usize| {
         (line[*at] == b'[' || !is_gap(line[*at])) && (*at == 0 || is_gap(line[at - 1]))
@@ -75,7 +75,7 @@ pub fn words(line: &[u8]) -> impl Iterator<Item = usize> {
 }
 
 /// A line in any layout. Of several times before the level, the first is a collector's.
-pub fn any(line: &[u8]) -> Entry<'_> {
+pub(crate) fn any(line: &[u8]) -> Entry<'_> {
     if let Some(entry) = words(line).find_map(|at| plain(&line[at..])) {
         return entry;
     }
@@ -105,14 +105,14 @@ pub fn any(line: &[u8]) -> Entry<'_> {
 }
 
 /// A line that was copied from a web page or a chat can have no-break and zero-width spaces.
-pub fn with_plain_spaces(line: &[u8]) -> Cow<'_, [u8]> {
+pub(crate) fn with_plain_spaces(line: &[u8]) -> Cow<'_, [u8]> {
     if line.is_ascii() {
         return line.into();
     }
     highwater_import::clean(&String::from_utf8_lossy(line)).into_bytes().into()
 }
 
-pub fn without_colours(line: &[u8]) -> Cow<'_, [u8]> {
+pub(crate) fn without_colours(line: &[u8]) -> Cow<'_, [u8]> {
     if memchr(0x1b, line).is_none() {
         return line.into();
     }
@@ -126,7 +126,7 @@ pub fn without_colours(line: &[u8]) -> Cow<'_, [u8]> {
 
 /// Takes off the prefix of `docker compose logs`, `kubectl logs --prefix` or the journal. Returns
 /// what tells its sources apart, and the rest.
-pub fn split_prefix(line: &[u8]) -> (&[u8], &[u8]) {
+pub(crate) fn split_prefix(line: &[u8]) -> (&[u8], &[u8]) {
     let head = &line[..line.len().min(HEAD_MAX)];
     let word = memchr(b' ', head).unwrap_or(0);
     let after = line[word..].trim_ascii_start();
@@ -151,7 +151,7 @@ fn journal(head: &[u8]) -> Option<(usize, usize)> {
 
 /// What Kafka puts before a message: `[Partition orders-0 broker=1]`.
 #[derive(Default)]
-pub struct Context<'a> {
+pub(crate) struct Context<'a> {
     /// The node that wrote the line.
     pub node: Option<u32>,
     pub partition: Option<&'a [u8]>,
@@ -165,7 +165,7 @@ fn id(word: &[u8]) -> Option<u32> {
 }
 
 impl<'a> Context<'a> {
-    pub fn split(message: &'a [u8]) -> (Context<'a>, &'a [u8]) {
+    pub(crate) fn split(message: &'a [u8]) -> (Context<'a>, &'a [u8]) {
         let split = match message {
             [b'[', rest @ ..] => memchr(b']', rest).map(|end| rest.split_at(end)),
             // Until 0.11: `Partition [orders,0] on broker 1: `

@@ -3,7 +3,7 @@
 use super::exports;
 
 /// The rest of a longer line is skipped: the start of a line says what it is.
-pub const LINE_MAX: usize = 64 * 1024;
+pub(crate) const LINE_MAX: usize = 64 * 1024;
 /// The same for JSON, which can have a whole log in one line.
 const DOCUMENT_MAX: usize = 256_000_000;
 
@@ -11,7 +11,7 @@ const DOCUMENT_MAX: usize = 256_000_000;
 type Sink<'a> = &'a mut dyn FnMut(u32, &[u8]);
 
 #[derive(Default)]
-pub struct Lines {
+pub(crate) struct Lines {
     number: u32,
     unfinished: Vec<u8>,
     ended_with_cr: bool,
@@ -28,7 +28,7 @@ fn limit(start: &[u8]) -> usize {
 }
 
 impl Lines {
-    pub fn push(&mut self, text: &[u8], sink: Sink) {
+    pub(crate) fn push(&mut self, text: &[u8], sink: Sink) {
         let mut start = 0;
         for end in memchr::memchr2_iter(b'\n', b'\r', text) {
             let follows_cr = std::mem::replace(&mut self.ended_with_cr, text[end] == b'\r');
@@ -48,7 +48,7 @@ impl Lines {
 
     /// The last line of a file that breaks off can end in the middle of a list. Returns whether the
     /// file is whole, its documents too.
-    pub fn finish(mut self, is_whole: bool, sink: Sink) -> bool {
+    pub(crate) fn finish(mut self, is_whole: bool, sink: Sink) -> bool {
         let last = std::mem::take(&mut self.unfinished);
         if is_whole {
             self.line(&last, sink);

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 const TOPIC_RESOURCE: i64 = 2;
 
 #[derive(Default)]
-pub struct Dump {
+pub(crate) struct Dump {
     time: Option<Millis>,
     /// The offset after the last record.
     next: Option<i64>,
@@ -31,7 +31,7 @@ fn number_after(line: &str, label: &str) -> Option<i64> {
 
 impl Dump {
     /// `None` if the line is no part of a dump.
-    pub fn read(&mut self, line: &[u8]) -> Option<(Millis, Vec<(Kind, Values)>)> {
+    pub(crate) fn read(&mut self, line: &[u8]) -> Option<(Millis, Vec<(Kind, Values)>)> {
         let line = line.trim_ascii_start();
         let starts = [&b"| "[..], b"baseOffset: ", b"Dumping ", b"payload: "];
         if !starts.iter().any(|start| line.starts_with(start)) {

@@ -17,7 +17,7 @@ const STRETCH: Millis = 600 * SECOND;
 
 /// The earliest of several entries that differ only in their values.
 #[derive(Clone, Debug, Default)]
-pub struct Notice {
+pub(crate) struct Notice {
     pub level: Level,
     /// Its message, and the lines of its exceptions without their frames.
     pub text: String,
@@ -39,7 +39,7 @@ pub struct Notice {
 }
 
 /// By their shape and their stretch of time.
-pub type Notices = BTreeMap<(String, Millis), Notice>;
+pub(crate) type Notices = BTreeMap<(String, Millis), Notice>;
 
 /// A text's first words without digits or signs.
 fn plain(text: &str) -> impl Iterator<Item = &str> {
@@ -47,13 +47,13 @@ fn plain(text: &str) -> impl Iterator<Item = &str> {
 }
 
 impl Notice {
-    pub fn new(level: Level, time: Millis, place: Place, message: &[u8]) -> Notice {
+    pub(crate) fn new(level: Level, time: Millis, place: Place, message: &[u8]) -> Notice {
         let mut notice = Notice { level, place, time, until: time, count: 1, ..Notice::default() };
         notice.add_line(message, place);
         notice
     }
 
-    pub fn add_line(&mut self, whole: &[u8], place: Place) {
+    pub(crate) fn add_line(&mut self, whole: &[u8], place: Place) {
         let line = whole.trim_ascii();
         if line.starts_with(b"at ") {
             return;
@@ -74,26 +74,26 @@ impl Notice {
     }
 
     /// Whether it is more than a warning in words that Highwater doesn't know.
-    pub fn is_error(&self) -> bool {
+    pub(crate) fn is_error(&self) -> bool {
         self.level == Level::Error || self.exception.is_some() || self.error.is_some()
     }
 
-    pub fn ends_a_process(&self) -> bool {
+    pub(crate) fn ends_a_process(&self) -> bool {
         matches!(self.kind, Some(Kind::StartFails | Kind::Halts | Kind::Ahead))
     }
 
-    pub fn is_about_a_disk(&self) -> bool {
+    pub(crate) fn is_about_a_disk(&self) -> bool {
         self.kind == Some(Kind::DiskFailed) || self.text.contains("LogDirFailureChannel")
     }
 
     /// Its exception without the values.
-    pub fn cause(&self) -> String {
+    pub(crate) fn cause(&self) -> String {
         let Some((text, _)) = &self.exception else { return String::new() };
         text.split(':').take(1).chain(plain(text)).collect()
     }
 
     /// Only its text and its places count: the group has the times.
-    pub fn latest(&self) -> &Notice {
+    pub(crate) fn latest(&self) -> &Notice {
         self.later.as_deref().unwrap_or(self)
     }
 
@@ -101,7 +101,7 @@ impl Notice {
         (self.text.trim_end(), self.exception.as_ref().map(|(text, _)| text.as_str()))
     }
 
-    pub fn absorb(&mut self, mut other: Notice) {
+    pub(crate) fn absorb(&mut self, mut other: Notice) {
         if other.time < self.time {
             std::mem::swap(self, &mut other);
         }
@@ -113,7 +113,7 @@ impl Notice {
         }
     }
 
-    pub fn add_to(self, all: &mut Notices) {
+    pub(crate) fn add_to(self, all: &mut Notices) {
         let message: String = plain(self.text.lines().next().unwrap_or_default()).collect();
         let level = format!("{:?}", self.level);
         // Each stop is quoted with its own cause.
@@ -135,7 +135,7 @@ impl Notice {
     }
 
     /// Whether it has a word that lines about a loss have.
-    pub fn is_ominous(&self) -> bool {
+    pub(crate) fn is_ominous(&self) -> bool {
         const WORDS: [&str; 6] = ["truncat", "corrupt", "data loss", "lost", "stray", "outofrange"];
         let text = self.text.to_lowercase();
         self.kind.is_none()

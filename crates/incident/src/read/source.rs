@@ -28,12 +28,12 @@ const CLOSED: [(&[u8], &str); 7] = [
 
 /// A file's index, and how many layers are around it.
 #[derive(Clone, Copy, Debug)]
-pub struct Layer {
+pub(crate) struct Layer {
     file: usize,
     depth: u8,
 }
 
-pub struct Source {
+pub(crate) struct Source {
     layer: Layer,
     form: Form,
 }
@@ -48,23 +48,23 @@ enum Form {
 }
 
 /// Moves bytes to `head` until it has `length`, and says whether it has.
-pub fn fill(head: &mut Vec<u8>, length: usize, bytes: &mut &[u8]) -> bool {
+pub(crate) fn fill(head: &mut Vec<u8>, length: usize, bytes: &mut &[u8]) -> bool {
     head.extend_from_slice(take(length.saturating_sub(head.len()) as u64, bytes));
     head.len() >= length
 }
 
 /// Cuts off the first bytes, at most `count`.
-pub fn take<'a>(count: u64, bytes: &mut &'a [u8]) -> &'a [u8] {
+pub(crate) fn take<'a>(count: u64, bytes: &mut &'a [u8]) -> &'a [u8] {
     bytes.split_off(..count.min(bytes.len() as u64) as usize).unwrap_or_default()
 }
 
 impl Layer {
-    pub fn mark(self, flaw: Flaw, entries: &mut Entries) {
+    pub(crate) fn mark(self, flaw: Flaw, entries: &mut Entries) {
         entries.logs.files[self.file].flaw.get_or_insert(flaw);
     }
 
     /// A file of this archive, if it would be read in a folder.
-    pub fn member(self, path: &[u8], entries: &mut Entries) -> Option<Source> {
+    pub(crate) fn member(self, path: &[u8], entries: &mut Entries) -> Option<Source> {
         let path = String::from_utf8_lossy(path);
         let name = path.rsplit(['/', '\\']).next().unwrap_or_default();
         let archive = &entries.logs.files[self.file].name;
@@ -80,11 +80,11 @@ impl Layer {
 }
 
 impl Source {
-    pub fn new(file: usize, depth: u8) -> Source {
+    pub(crate) fn new(file: usize, depth: u8) -> Source {
         Source { layer: Layer { file, depth }, form: Form::Unknown(Vec::new()) }
     }
 
-    pub fn push(&mut self, mut bytes: &[u8], entries: &mut Entries) {
+    pub(crate) fn push(&mut self, mut bytes: &[u8], entries: &mut Entries) {
         match &mut self.form {
             Form::Unknown(head) => {
                 if fill(head, HEAD, &mut bytes) {
@@ -130,7 +130,7 @@ impl Source {
     }
 
     /// `is_whole` is false if the layer around it breaks off.
-    pub fn finish(&mut self, is_whole: bool, entries: &mut Entries) {
+    pub(crate) fn finish(&mut self, is_whole: bool, entries: &mut Entries) {
         self.begin(entries);
         let ends = match std::mem::replace(&mut self.form, Form::Skipped) {
             Form::Text(text) => text.finish(is_whole, entries),

@@ -37,7 +37,7 @@ enum Field {
     List(fn(&mut Values, Vec<u32>)),
 }
 
-pub struct Row {
+pub(crate) struct Row {
     kind: Kind,
     /// The last release that can write it.
     pub last: Option<Version>,
@@ -47,7 +47,7 @@ pub struct Row {
     is_whole: bool,
 }
 
-pub struct Found {
+pub(crate) struct Found {
     pub row: usize,
     pub kind: Kind,
     pub node: Option<u32>,
@@ -56,7 +56,7 @@ pub struct Found {
     pub more: Vec<Values>,
 }
 
-pub static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
+pub(crate) static ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
     let lines = include_str!("../../lines.txt").lines();
     lines.filter(|line| !line.is_empty() && !line.starts_with('#')).map(row).collect()
 });
@@ -125,7 +125,7 @@ fn field(name: &str) -> Field {
 }
 
 /// The node that a text names, and the first row that fits, wherever the message starts.
-pub fn search(text: &[u8]) -> (Option<u32>, Option<Found>) {
+pub(crate) fn search(text: &[u8]) -> (Option<u32>, Option<Found>) {
     // With the logger's name at the end, a plain word is the start of the message.
     let last = memchr::memrchr(b' ', text).map_or(text, |at| &text[at + 1..]);
     let is_shipped = last.starts_with(b"(") && last.ends_with(b")") && last.contains(&b'.');
@@ -175,12 +175,12 @@ fn find(message: &[u8], context: &Context) -> Option<Found> {
 }
 
 /// Whether a row is an exception's message, which continues an entry.
-pub fn is_exception(found: &Found) -> bool {
+pub(crate) fn is_exception(found: &Found) -> bool {
     ROWS[found.row].start.contains("Exception: ")
 }
 
 /// The same for a line of a stack trace, which names an exception with its package.
-pub fn find_exception(line: &[u8]) -> Option<Found> {
+pub(crate) fn find_exception(line: &[u8]) -> Option<Found> {
     let end = memmem::find(line, b"Exception: ")?;
     let start = memchr::memrchr(b'.', &line[..end])? + 1;
     find(&line[start..], &Context::default())

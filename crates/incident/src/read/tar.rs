@@ -9,7 +9,7 @@ const BLOCK: usize = 512;
 const EXTENSION_MAX: u64 = 1 << 20;
 
 #[derive(Default)]
-pub struct Tar {
+pub(crate) struct Tar {
     /// A header, and the data of an extension after it.
     head: Vec<u8>,
     /// What an extension has said of the next file.
@@ -24,7 +24,7 @@ pub struct Tar {
 }
 
 /// `None` if the checksum is wrong.
-pub fn header(bytes: &[u8]) -> Option<Header> {
+pub(crate) fn header(bytes: &[u8]) -> Option<Header> {
     let mut header = Header::from_byte_slice(bytes.get(..BLOCK)?).clone();
     let written = header.cksum().ok()?;
     header.set_cksum();
@@ -32,7 +32,7 @@ pub fn header(bytes: &[u8]) -> Option<Header> {
 }
 
 impl Tar {
-    pub fn push(&mut self, mut bytes: &[u8], layer: Layer, entries: &mut Entries) {
+    pub(crate) fn push(&mut self, mut bytes: &[u8], layer: Layer, entries: &mut Entries) {
         while !bytes.is_empty() && !self.is_broken {
             let data = take(self.left, &mut bytes);
             self.left -= data.len() as u64;
@@ -86,7 +86,7 @@ impl Tar {
     }
 
     /// Returns whether the archive is whole.
-    pub fn finish(mut self, entries: &mut Entries) -> bool {
+    pub(crate) fn finish(mut self, entries: &mut Entries) -> bool {
         self.member.iter_mut().for_each(|member| member.finish(false, entries));
         self.has_ended
     }

@@ -8,7 +8,7 @@ use encoding_rs::{Encoding, UTF_8};
 /// A larger file holds no settings.
 const TEXT_MAX: usize = 4_000_000;
 
-pub struct Text {
+pub(crate) struct Text {
     /// The length of the byte order mark, until that is passed.
     mark: usize,
     utf16: Option<encoding_rs::Decoder>,
@@ -18,13 +18,13 @@ pub struct Text {
 }
 
 impl Text {
-    pub fn new(head: &[u8]) -> Text {
+    pub(crate) fn new(head: &[u8]) -> Text {
         let (encoding, mark) = Encoding::for_bom(head).unwrap_or((UTF_8, 0));
         let utf16 = (encoding != UTF_8).then(|| encoding.new_decoder_without_bom_handling());
         Text { mark, utf16, lines: Lines::default(), kept: Some(Vec::new()) }
     }
 
-    pub fn push(&mut self, bytes: &[u8], entries: &mut Entries) {
+    pub(crate) fn push(&mut self, bytes: &[u8], entries: &mut Entries) {
         let (mut text, mut decoded) = (&bytes[std::mem::take(&mut self.mark)..], String::new());
         if let Some(decoder) = &mut self.utf16 {
             decoded.reserve(decoder.max_utf8_buffer_length(text.len()).unwrap_or_default());
@@ -37,7 +37,7 @@ impl Text {
     }
 
     /// Returns whether the file is whole.
-    pub fn finish(self, is_whole: bool, entries: &mut Entries) -> bool {
+    pub(crate) fn finish(self, is_whole: bool, entries: &mut Entries) -> bool {
         let is_whole = self.lines.finish(is_whole, &mut |number, line| entries.line(number, line));
         entries.close();
         let file = entries.file();

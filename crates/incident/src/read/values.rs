@@ -6,19 +6,19 @@ use highwater_scenario::generation::Version;
 /// More ids than this in one list are not Kafka's.
 const IDS_MAX: usize = 5_000;
 
-pub fn number(text: &str) -> Option<(i64, &str)> {
+pub(crate) fn number(text: &str) -> Option<(i64, &str)> {
     let sign = usize::from(text.starts_with('-'));
     let end = sign + text[sign..].bytes().take_while(u8::is_ascii_digit).count();
     Some((text[..end].parse().ok()?, &text[end..]))
 }
 
 /// `None` for Kafka's -1, and for a number that can't be counted on from.
-pub fn epoch(number: i64) -> Option<i32> {
+pub(crate) fn epoch(number: i64) -> Option<i32> {
     (0..1 << 30).contains(&number).then_some(number as i32)
 }
 
 /// `1,2,3`, or `[1, 2, 3]` with any brackets. It may be empty.
-pub fn list(text: &str) -> Option<(Vec<u32>, &str)> {
+pub(crate) fn list(text: &str) -> Option<(Vec<u32>, &str)> {
     let ids = |text: &str| -> Option<Vec<u32>> {
         let words = text.split([',', ' ']).filter(|word| !word.is_empty());
         words.take(IDS_MAX).map(|word| word.parse().ok()).collect()
@@ -34,14 +34,14 @@ pub fn list(text: &str) -> Option<(Vec<u32>, &str)> {
 }
 
 /// The name of a topic, or of a topic and a partition. A full stop after it ends a sentence.
-pub fn name(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn name(text: &str) -> Option<(&str, &str)> {
     let is_legal = |byte: &u8| byte.is_ascii_alphanumeric() || b"._-".contains(byte);
     let name = text[..text.bytes().take_while(is_legal).count()].trim_end_matches('.');
     (1..=260).contains(&name.len()).then(|| text.split_at(name.len()))
 }
 
 /// `orders-0` or `[orders,0]`.
-pub fn partition<'a>(text: &'a str, into: &mut Values) -> Option<&'a str> {
+pub(crate) fn partition<'a>(text: &'a str, into: &mut Values) -> Option<&'a str> {
     let (topic, index, rest) = match text.strip_prefix('[') {
         Some(inner) => {
             let (topic, rest) = name(inner)?;
@@ -61,7 +61,7 @@ pub fn partition<'a>(text: &'a str, into: &mut Values) -> Option<&'a str> {
 
 /// `Map(orders-0 -> InitialFetchState(..., BrokerEndPoint(...),3,70), ...)`, where 3 is the leader
 /// epoch. Until 2.7: `Map(orders-0 -> (offset=70, leaderEpoch=3), ...)`.
-pub fn fetches(text: &str, leader: Leader) -> Vec<Values> {
+pub(crate) fn fetches(text: &str, leader: Leader) -> Vec<Values> {
     let read = |(before, state): (&str, &str)| {
         let (_, rest) = state.split_once("leaderEpoch=").or_else(|| {
             state.split_once("BrokerEndPoint")?.1.split_once([')', ']'])?.1.split_once(',')
@@ -76,13 +76,13 @@ pub fn fetches(text: &str, leader: Leader) -> Vec<Values> {
 }
 
 /// `Some(id)` or `id`. `None` and the id of zeros say that there is none.
-pub fn topic_id(text: &str) -> Option<String> {
+pub(crate) fn topic_id(text: &str) -> Option<String> {
     let id = text.trim_start_matches("Some(").trim_end_matches(')');
     (id.len() == 22 && id.bytes().any(|byte| byte != b'A')).then(|| id.to_owned())
 }
 
 /// `3.6.1`. Confluent Platform's `7.6.1-ccs` is Kafka 3.6.
-pub fn release(text: &str) -> Option<Version> {
+pub(crate) fn release(text: &str) -> Option<Version> {
     let word = text.split(' ').next()?;
     let mut numbers = word.split(['.', '-']).map(|part| part.parse::<u16>().ok());
     let (major, minor) = (numbers.next()??, numbers.next()??);
@@ -97,7 +97,7 @@ pub fn release(text: &str) -> Option<Version> {
 
 /// Reads `leader=1, isr=[1, 2]`, `Leader:1,ISR:1,2`, `"leader":1` or `leader: 1 -> 2`. False if
 /// there is no leader.
-pub fn state(text: &str, into: &mut Values) -> bool {
+pub(crate) fn state(text: &str, into: &mut Values) -> bool {
     for (at, _) in text.match_indices(['=', ':']) {
         let before = text[..at].trim_end_matches('"');
         let is_letter = |byte: &u8| byte.is_ascii_alphabetic() || *byte == b'_';
@@ -146,7 +146,7 @@ fn latest<T>(text: &str, read: fn(&str) -> Option<(T, &str)>) -> Option<T> {
 
 /// The two settings that decide what an incident does to records: `name=2`, `name -> 2` or
 /// `name to 2`.
-pub fn settings(text: &str, into: &mut Values) {
+pub(crate) fn settings(text: &str, into: &mut Values) {
     let value = |name: &str| {
         let (_, after) = text.split_once(name)?;
         let after = after.strip_prefix(" to").unwrap_or(after);

@@ -7,7 +7,7 @@ use crate::fact::Flaw;
 use flate2::{Crc, write::DeflateDecoder};
 use std::io::Write as _;
 
-pub const MEMBER: &[u8] = b"PK\x03\x04";
+pub(crate) const MEMBER: &[u8] = b"PK\x03\x04";
 const DESCRIPTOR: &[u8] = b"PK\x07\x08";
 const DIRECTORY: &[u8] = b"PK\x01\x02";
 const HEADER: usize = 30;
@@ -16,7 +16,7 @@ const SIZE_END: usize = 12;
 const PIECE: u64 = 8 * 1024;
 
 #[derive(Default)]
-pub struct Zip {
+pub(crate) struct Zip {
     /// The bytes that have come and can't be placed yet.
     held: Vec<u8>,
     member: Option<Member>,
@@ -49,7 +49,7 @@ fn large_size(mut extra: &[u8]) -> Option<u64> {
 }
 
 impl Zip {
-    pub fn push(&mut self, mut bytes: &[u8], layer: Layer, entries: &mut Entries) {
+    pub(crate) fn push(&mut self, mut bytes: &[u8], layer: Layer, entries: &mut Entries) {
         while !bytes.is_empty() && self.is_whole.is_none() {
             self.held.extend_from_slice(take(PIECE, &mut bytes));
             while self.step(layer, entries).is_some() {}
@@ -100,7 +100,7 @@ impl Zip {
     }
 
     /// Returns whether the archive is whole.
-    pub fn finish(self, entries: &mut Entries) -> bool {
+    pub(crate) fn finish(self, entries: &mut Entries) -> bool {
         if let Some(mut source) = self.member.and_then(|member| member.source) {
             source.finish(false, entries);
         }

@@ -13,7 +13,7 @@ const STARTUP: Millis = 5 * SECOND / 2;
 /// The run goes on for this long after the last change.
 const TAIL: Millis = 10 * SECOND;
 
-pub struct Actions {
+pub(crate) struct Actions {
     /// Up to the `run` line.
     pub text: String,
     pub clock: Clock,
@@ -23,7 +23,7 @@ pub struct Actions {
 type Step = (Millis, String, Option<String>);
 
 impl Actions {
-    pub fn of(stage: &Stage, writer: &Writer) -> Actions {
+    pub(crate) fn of(stage: &Stage, writer: &Writer) -> Actions {
         let faults = stage.incident.faults.iter().copied().chain(earlier_faults(stage));
         let mut steps: Vec<Step> = faults.flat_map(|it| failure(stage, writer, &it)).collect();
         let (incident, t) = (stage.incident, writer.t);

@@ -13,7 +13,7 @@ const CHANGES_MAX: usize = 1_000;
 /// A leader and an ISR in ascending order, in the script's ids.
 type Shape = (Option<NodeId>, Vec<NodeId>);
 
-pub struct Change {
+pub(crate) struct Change {
     partition: String,
     shape: Shape,
     real: Millis,
@@ -22,13 +22,13 @@ pub struct Change {
     is_reproduced: bool,
 }
 
-pub struct Comparison {
+pub(crate) struct Comparison {
     pub changes: Vec<Change>,
     extra: usize,
 }
 
 impl Comparison {
-    pub fn of(stage: &Stage, clock: &Clock, run: &Run) -> Comparison {
+    pub(crate) fn of(stage: &Stage, clock: &Clock, run: &Run) -> Comparison {
         let mut all = Comparison { changes: Vec::new(), extra: 0 };
         for (part, history) in stage.parts.iter().zip(&run.history().partitions) {
             let mut simulated = simulated(history, run.now());
@@ -47,12 +47,12 @@ impl Comparison {
     }
 
     /// How many changes only the logs have, and how many only the run has.
-    pub fn differences(&self) -> (usize, usize) {
+    pub(crate) fn differences(&self) -> (usize, usize) {
         (self.changes.iter().filter(|change| !change.is_reproduced).count(), self.extra)
     }
 
     /// Two `expect` lines for each observed change.
-    pub fn lines(&self, writer: &Writer) -> String {
+    pub(crate) fn lines(&self, writer: &Writer) -> String {
         let lines = self.changes.iter().map(|change| {
             let Change { partition, shape: (leader, isr), at, .. } = change;
             let leader = leader.map_or("none".to_owned(), |id| id.to_string());

@@ -21,7 +21,7 @@ const PARTITIONS_MAX: usize = 24;
 const BROKERS_MAX: usize = 12;
 const CONTROLLERS_MAX: usize = 9;
 
-pub struct Stage<'a> {
+pub(crate) struct Stage<'a> {
     pub incident: &'a Incident,
     /// The script's lines up to its actions.
     pub text: String,
@@ -32,7 +32,7 @@ pub struct Stage<'a> {
     pub controllers: BTreeMap<u32, NodeId>,
 }
 
-pub struct Part<'a> {
+pub(crate) struct Part<'a> {
     pub real: &'a Partition,
     /// In the script.
     pub name: String,
@@ -61,13 +61,13 @@ impl<'a> Part<'a> {
 
 impl<'a> Stage<'a> {
     /// Brokers as the script lists them: `1,3`.
-    pub fn ids(&self, real: impl IntoIterator<Item = u32>) -> String {
+    pub(crate) fn ids(&self, real: impl IntoIterator<Item = u32>) -> String {
         let each = real.into_iter().filter_map(|id| Some(self.brokers.get(&id)?.to_string()));
         each.collect::<Vec<_>>().join(",")
     }
 
     /// `None` if no partition's leader and ISR are known.
-    pub fn of(incident: &'a Incident, lang: Lang) -> Option<Stage<'a>> {
+    pub(crate) fn of(incident: &'a Incident, lang: Lang) -> Option<Stage<'a>> {
         let mut topics = choose(incident);
         let (cluster, ids) = (&incident.cluster, incident.small_ids());
         let used: BTreeSet<u32> =

@@ -15,11 +15,11 @@ const ERRORS_MAX: usize = 3;
 /// Kafka logs a few exceptions below the level of errors whenever a node stops.
 const OFTEN: u64 = 10;
 
-pub fn code(text: &str, place: Place) -> Statement {
+pub(crate) fn code(text: &str, place: Place) -> Statement {
     said(format!("`{}`", sample(text).trim_end_matches('.').replace('`', "'")), [place])
 }
 
-pub fn listed(quotes: impl Iterator<Item = Statement>) -> Statement {
+pub(crate) fn listed(quotes: impl Iterator<Item = Statement>) -> Statement {
     let (texts, places): (Vec<_>, Vec<_>) = quotes.map(|it| (it.text, it.places)).unzip();
     said(texts.join(", "), places.concat())
 }
@@ -32,7 +32,7 @@ fn is_bare(notice: &Notice) -> bool {
 }
 
 /// The innermost exception, and the message too if the exception has none.
-pub fn quote(notice: &Notice) -> Statement {
+pub(crate) fn quote(notice: &Notice) -> Statement {
     let exception = notice.exception.as_ref().map(|(text, place)| (text, *place));
     let message = is_bare(notice).then_some((&notice.text, notice.place));
     let parts = message.into_iter().chain(exception);

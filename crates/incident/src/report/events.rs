@@ -19,7 +19,7 @@ type Told = (&'static str, String);
 type Sentence = fn(&IncidentTexts, &str) -> String;
 
 impl Writer<'_> {
-    pub fn changes(&self) -> Vec<LoggedChangeReport> {
+    pub(crate) fn changes(&self) -> Vec<LoggedChangeReport> {
         let (ids, mut all) = (self.incident.small_ids(), Vec::new());
         for partition in &self.incident.partitions {
             let mut before: Option<&State> = None;
@@ -81,7 +81,7 @@ impl Writer<'_> {
         }
     }
 
-    pub fn events(&self) -> Vec<EventReport> {
+    pub(crate) fn events(&self) -> Vec<EventReport> {
         let (incident, mut all) = (self.incident, Vec::new());
         // A node logs its own shutdown, which is among the events.
         for fault in
@@ -136,7 +136,7 @@ impl Writer<'_> {
         all
     }
 
-    pub fn event(
+    pub(crate) fn event(
         &self,
         (kind, text): Told,
         at: Millis,
@@ -155,7 +155,7 @@ impl Writer<'_> {
         }
     }
 
-    pub fn fault(&self, fault: &Fault) -> Told {
+    pub(crate) fn fault(&self, fault: &Fault) -> Told {
         let (t, node) = (self.t, self.node(Some(fault.node)));
         let (kind, sentence): (_, Sentence) = match fault.cause {
             Cause::Drops(all) => return ("dropped_followers", t.drops(&node, &count(all))),
@@ -177,7 +177,7 @@ impl Writer<'_> {
         (kind, sentence(t, &node))
     }
 
-    pub fn own(&self, event: &Event) -> Told {
+    pub(crate) fn own(&self, event: &Event) -> Told {
         let (kind, sentence): (_, Sentence) = match event.what {
             What::Unanswered(other) => {
                 let [node, other] = [event.node, Some(other)].map(|id| self.node(id));

@@ -22,7 +22,7 @@ type OfOffsets = fn(&IncidentTexts, &str, &str, &str, &str) -> String;
 type ByBroker<'a, T> = BTreeMap<Option<u32>, (Vec<&'a Partition>, Vec<T>)>;
 
 impl<'a> Writer<'a> {
-    pub fn patterns(&self) -> Vec<(PatternReport, Place)> {
+    pub(crate) fn patterns(&self) -> Vec<(PatternReport, Place)> {
         let diverged = self.two_offsets(Kind::Backwards, IncidentTexts::diverged);
         let behind = self.two_offsets(Kind::Ahead, IncidentTexts::leader_behind);
         let no_candidate = self.first_error(Kind::NoCandidate, IncidentTexts::failed_election);

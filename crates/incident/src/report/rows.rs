@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const ROWS_MAX: [usize; 4] = [0, 2, 2, 4];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Weight {
+pub(crate) enum Weight {
     Running,
     Planned,
     Trouble,
@@ -25,7 +25,7 @@ pub enum Weight {
     Fatal,
 }
 
-pub struct Row {
+pub(crate) struct Row {
     pub node: Option<u32>,
     /// As the JSON has it.
     pub kind: &'static str,
@@ -47,7 +47,7 @@ pub struct Row {
 }
 
 impl Row {
-    pub fn new(
+    pub(crate) fn new(
         node: Option<u32>,
         kind: &'static str,
         weight: Weight,

@@ -10,11 +10,11 @@ use highwater_explain::headline::Tone;
 use highwater_explain::message::join;
 
 /// Failures that are further apart belong to different incidents.
-pub const APART: Millis = 600 * SECOND;
+pub(crate) const APART: Millis = 600 * SECOND;
 
 /// A sentence, and the lines that support it.
 #[derive(Clone, Default)]
-pub struct Statement {
+pub(crate) struct Statement {
     pub text: String,
     pub places: Vec<Place>,
     /// Its time, if it is about a failure.
@@ -23,12 +23,12 @@ pub struct Statement {
     pub is_urgent: bool,
 }
 
-pub fn said(text: impl Into<String>, places: impl IntoIterator<Item = Place>) -> Statement {
+pub(crate) fn said(text: impl Into<String>, places: impl IntoIterator<Item = Place>) -> Statement {
     Statement::default().and(text, places)
 }
 
 impl Statement {
-    pub fn and(
+    pub(crate) fn and(
         mut self,
         text: impl Into<String>,
         places: impl IntoIterator<Item = Place>,
@@ -86,7 +86,7 @@ impl Writer<'_> {
     }
 }
 
-pub fn first_sentence(text: &str) -> &str {
+pub(crate) fn first_sentence(text: &str) -> &str {
     let ends = [text.find(". ").map(|at| at + 1), text.find('。').map(|at| at + '。'.len_utf8())];
     &text[..ends.into_iter().flatten().min().unwrap_or(text.len())]
 }

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 /// A longer list ends with a count.
 const NAMES_MAX: usize = 3;
 
-pub struct Writer<'a> {
+pub(crate) struct Writer<'a> {
     pub incident: &'a Incident,
     pub t: &'static IncidentTexts,
     pub lang: Lang,
@@ -23,7 +23,7 @@ pub struct Writer<'a> {
 }
 
 impl<'a> Writer<'a> {
-    pub fn new(incident: &'a Incident, lang: Lang) -> Writer<'a> {
+    pub(crate) fn new(incident: &'a Incident, lang: Lang) -> Writer<'a> {
         let may_stop = |it: &&Notice| it.ends_a_process() || it.is_about_a_disk();
         let mut stops: Vec<&Notice> = incident.logged.values().filter(may_stop).collect();
         stops.sort_by_key(|it| it.until);
@@ -31,7 +31,7 @@ impl<'a> Writer<'a> {
     }
 
     /// `broker 2`
-    pub fn node(&self, id: Option<u32>) -> String {
+    pub(crate) fn node(&self, id: Option<u32>) -> String {
         let cluster = &self.incident.cluster;
         match id {
             Some(id) if cluster.controllers.contains(&id) && !cluster.brokers.contains(&id) => {
@@ -43,7 +43,7 @@ impl<'a> Writer<'a> {
     }
 
     /// `a, b and c`, or `a, b and 7 more`.
-    pub fn list(&self, names: impl IntoIterator<Item = String>) -> String {
+    pub(crate) fn list(&self, names: impl IntoIterator<Item = String>) -> String {
         self.list_with(names.into_iter().collect(), IncidentTexts::and_more)
     }
 
@@ -64,13 +64,13 @@ impl<'a> Writer<'a> {
         }
     }
 
-    pub fn partitions<'p>(&self, all: impl IntoIterator<Item = &'p Partition>) -> String {
+    pub(crate) fn partitions<'p>(&self, all: impl IntoIterator<Item = &'p Partition>) -> String {
         // Missing lines can be about others.
         self.list_with(all.into_iter().map(Partition::name).collect(), IncidentTexts::and_at_least)
     }
 
     /// Kafka's own topics come last.
-    pub fn by_name(&self) -> impl Iterator<Item = &'a Partition> {
+    pub(crate) fn by_name(&self) -> impl Iterator<Item = &'a Partition> {
         let all = &self.incident.partitions;
         [false, true]
             .into_iter()
@@ -78,25 +78,25 @@ impl<'a> Writer<'a> {
     }
 
     /// The names of some partitions, if there are any.
-    pub fn those(&self, is: impl Fn(&Partition) -> bool) -> Option<String> {
+    pub(crate) fn those(&self, is: impl Fn(&Partition) -> bool) -> Option<String> {
         let names = self.partitions(self.by_name().filter(|it| is(it)));
         (!names.is_empty()).then_some(names)
     }
 
     /// The first file that wasn't read in full, and the names of the others.
-    pub fn flaws(&self) -> Vec<String> {
+    pub(crate) fn flaws(&self) -> Vec<String> {
         let mut all = self.incident.files.iter().filter(|file| file.flaw.is_some());
         let first = all.next().and_then(|file| flaw(file, self.lang));
         let others = self.list(all.map(|file| file.name.clone()));
         first.into_iter().chain((!others.is_empty()).then(|| self.t.more_unread(&others))).collect()
     }
 
-    pub fn has_times(&self) -> bool {
+    pub(crate) fn has_times(&self) -> bool {
         self.incident.has_times()
     }
 
     /// To the second, with its date if the logs span several.
-    pub fn time(&self, time: Millis) -> String {
+    pub(crate) fn time(&self, time: Millis) -> String {
         let (from, to) = self.incident.span;
         match [to, time].iter().all(|it| it / time::DAY == from / time::DAY)
             || !time::has_date(from)
@@ -107,15 +107,15 @@ impl<'a> Writer<'a> {
         }
     }
 
-    pub fn since_start(&self, time: Millis) -> u64 {
+    pub(crate) fn since_start(&self, time: Millis) -> u64 {
         (time - self.incident.span.0).max(0) as u64 * 1_000
     }
 
-    pub fn source(&self, place: Place) -> LineReport {
+    pub(crate) fn source(&self, place: Place) -> LineReport {
         LineReport { file: self.incident.files[place.file].name.clone(), line: place.line }
     }
 
-    pub fn scope(&self) -> String {
+    pub(crate) fn scope(&self) -> String {
         let Incident { files, span, .. } = self.incident;
         let known: u64 = files.iter().map(|file| file.known).sum();
         let all: u64 = files.iter().map(|file| file.entries).sum();
@@ -128,7 +128,7 @@ impl<'a> Writer<'a> {
     }
 
     /// What the logs lack, and what had to be corrected.
-    pub fn unknown(&self) -> Vec<String> {
+    pub(crate) fn unknown(&self) -> Vec<String> {
         let (incident, t) = (self.incident, self.t);
         let ids = incident.small_ids();
         let mut all = Vec::new();
@@ -183,14 +183,14 @@ impl<'a> Writer<'a> {
 }
 
 /// `6.2 s` or `14.5 min`
-pub fn length(millis: Millis) -> String {
+pub(crate) fn length(millis: Millis) -> String {
     match millis.max(0) as u64 * 1_000 {
         short @ ..600_000_000 => rough_duration(Micros(short)),
         long => coarse_instant(Time(long)),
     }
 }
 
-pub fn flaw(file: &fact::File, lang: Lang) -> Option<String> {
+pub(crate) fn flaw(file: &fact::File, lang: Lang) -> Option<String> {
     let t = texts(lang).incident;
     Some(match file.flaw? {
         fact::Flaw::BreaksOff => t.damaged(&file.name),

@@ -10,17 +10,17 @@ use std::io::Write;
 
 const CASE: &str = "unclean-election";
 
-pub fn gzip(text: &str) -> Vec<u8> {
+pub(crate) fn gzip(text: &str) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::fast());
     encoder.write_all(text.as_bytes()).expect("a vector takes everything");
     encoder.finish().expect("a vector takes everything")
 }
 
-pub fn logs() -> Files {
+pub(crate) fn logs() -> Files {
     files(CASE).into_iter().filter(|(name, _)| name.ends_with(".log")).collect()
 }
 
-pub fn assert_same(what: &str, files: &[(String, impl AsRef<[u8]>)]) {
+pub(crate) fn assert_same(what: &str, files: &[(String, impl AsRef<[u8]>)]) {
     let [usual, other] = [report(&logs()), report(files)].map(|report| {
         let mut events: Vec<_> =
             report.events.iter().map(|it| (it.time.clone(), it.text.clone())).collect();

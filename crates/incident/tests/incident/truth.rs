@@ -6,13 +6,13 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// For each partition, its leaders and sorted ISRs in order.
-pub type States = BTreeMap<String, Vec<(i64, Vec<i64>)>>;
+pub(crate) type States = BTreeMap<String, Vec<(i64, Vec<i64>)>>;
 
-pub fn json(case: &str) -> Value {
+pub(crate) fn json(case: &str) -> Value {
     serde_json::from_str(&text(&folder(case).join("truth.json"))).expect("it is JSON")
 }
 
-pub fn states(case: &str) -> States {
+pub(crate) fn states(case: &str) -> States {
     let number = |value: &Value| value.as_i64().expect("a number");
     let list = |value: &Value| value.as_array().expect("a list").clone();
     let state = |it: &Value| (number(&it["leader"]), list(&it["isr"]).iter().map(number).collect());
@@ -21,7 +21,7 @@ pub fn states(case: &str) -> States {
     all.map(|(name, states)| (name.clone(), list(states).iter().map(state).collect())).collect()
 }
 
-pub fn reported(report: &IncidentReport) -> States {
+pub(crate) fn reported(report: &IncidentReport) -> States {
     let mut all = States::new();
     for state in report.changes.iter().map(|it| &it.change.registration) {
         let mut isr: Vec<i64> = state.isr.iter().map(|id| i64::from(*id)).collect();
@@ -37,7 +37,7 @@ pub fn reported(report: &IncidentReport) -> States {
 ///
 /// # Panics
 /// If it has a state that never was, or one out of order.
-pub fn found(case: &str, what: &str, report: &IncidentReport) -> (usize, usize) {
+pub(crate) fn found(case: &str, what: &str, report: &IncidentReport) -> (usize, usize) {
     let (truth, reported) = (states(case), reported(report));
     for (name, states) in &reported {
         let mut rest = truth[name].iter();

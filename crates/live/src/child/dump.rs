@@ -12,7 +12,7 @@ use std::io::Read;
 const HEAD_BYTES: u64 = 8 << 10;
 
 /// `is_ending` if the process is about to be killed anyway. Returns whether it was asked.
-pub fn ask(id: Pid, is_ending: bool) -> bool {
+pub(crate) fn ask(id: Pid, is_ending: bool) -> bool {
     let folder = format!("/proc/{}", id.as_raw_nonzero());
     let read = |name: &str| fs::read(format!("{folder}/{name}")).unwrap_or_default();
     let has = |bytes: &[u8], text: &str| String::from_utf8_lossy(bytes).contains(text);

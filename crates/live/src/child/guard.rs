@@ -9,18 +9,18 @@ use std::process::{Child, Command, Stdio};
 const SCRIPT: &str = r#"read group && { read rest; kill -s KILL -- "-$group"; }"#;
 
 /// A shell in a process group of its own, which signals to ours don't reach.
-pub struct Guard(Child);
+pub(crate) struct Guard(Child);
 
 impl Guard {
     /// `None` on a system without a shell.
-    pub fn start() -> Option<Guard> {
+    pub(crate) fn start() -> Option<Guard> {
         let mut shell = Command::new("/bin/sh");
         shell.args(["-c", SCRIPT]).env_clear().process_group(0);
         shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
         shell.spawn().ok().map(Guard)
     }
 
-    pub fn watch(&mut self, group: Pid) {
+    pub(crate) fn watch(&mut self, group: Pid) {
         if let Some(input) = &mut self.0.stdin {
             let _ = writeln!(input, "{}", group.as_raw_nonzero());
         }

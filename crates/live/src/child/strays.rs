@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 /// The descendants of this process outside `group` that have `mark` in their environment.
-pub fn find(mark: &str, group: Option<Pid>) -> Vec<Pid> {
+pub(crate) fn find(mark: &str, group: Option<Pid>) -> Vec<Pid> {
     let names = fs::read_dir("/proc").into_iter().flatten().flatten().map(|it| it.file_name());
     let ids = names.filter_map(|name| name.to_str()?.parse::<i32>().ok());
     let all = BTreeMap::from_iter(ids.filter_map(|id| Some((id, parent_and_group(id)?))));

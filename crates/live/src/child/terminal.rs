@@ -13,7 +13,7 @@ use std::process::{Command, Stdio};
 use std::thread;
 use tokio::signal::unix::{self, SignalKind, signal};
 
-pub struct Terminal {
+pub(crate) struct Terminal {
     device: File,
     is_lent: bool,
     child_changed: unix::Signal,
@@ -24,7 +24,7 @@ pub struct Terminal {
 
 impl Terminal {
     /// Fails if this process has no terminal.
-    pub fn open() -> io::Result<Terminal> {
+    pub(crate) fn open() -> io::Result<Terminal> {
         let listen = |to: Signal| signal(SignalKind::from_raw(to.as_raw()));
         Ok(Terminal {
             device: File::open("/dev/tty")?,
@@ -37,7 +37,7 @@ impl Terminal {
     }
 
     /// Handles one signal, so that the shell sees the tool and the program as one job.
-    pub async fn relay(&mut self, program: Pid) {
+    pub(crate) async fn relay(&mut self, program: Pid) {
         tokio::select! {
             _ = self.child_changed.recv() => self.follow(program),
             _ = self.suspended.recv() => self.suspend(program),
@@ -91,7 +91,7 @@ impl Drop for Terminal {
 
 /// Adds an idle process to the group, until the pipe is dropped. It is suspended when any member
 /// wants the terminal, which shows that even behind a wrapper that ignores the signal.
-pub fn add_sentinel(group: Pid) -> io::Result<PipeWriter> {
+pub(crate) fn add_sentinel(group: Pid) -> io::Result<PipeWriter> {
     let ((input, pipe), mut cat) = (io::pipe()?, Command::new("cat"));
     cat.stdin(input).stdout(Stdio::null()).stderr(Stdio::null());
     cat.process_group(group.as_raw_nonzero().get());

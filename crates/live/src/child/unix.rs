@@ -19,14 +19,14 @@ static IGNORES_HANG_UP: LazyLock<bool> = LazyLock::new(|| {
 });
 
 /// The signals that ask this process to end. Each run gets all of them.
-pub struct Signals {
+pub(crate) struct Signals {
     interrupt: unix::Signal,
     terminate: unix::Signal,
     hang_up: Option<unix::Signal>,
 }
 
 impl Signals {
-    pub fn new() -> io::Result<Signals> {
+    pub(crate) fn new() -> io::Result<Signals> {
         Ok(Signals {
             interrupt: signal(SignalKind::interrupt())?,
             terminate: signal(SignalKind::terminate())?,
@@ -34,7 +34,7 @@ impl Signals {
         })
     }
 
-    pub async fn next(&mut self) -> Signal {
+    pub(crate) async fn next(&mut self) -> Signal {
         let Signals { interrupt, terminate, hang_up } = self;
         tokio::select! {
             _ = interrupt.recv() => Signal::Interrupt,
@@ -44,19 +44,19 @@ impl Signals {
     }
 }
 
-pub fn shell(line: &str) -> process::Command {
+pub(crate) fn shell(line: &str) -> process::Command {
     let mut shell = process::Command::new("/bin/sh");
     shell.args(["-c", line]);
     shell
 }
 
 /// Ctrl+C doesn't reach the command, nor what it leaves running.
-pub fn detached(command: &mut process::Command) -> &mut process::Command {
+pub(crate) fn detached(command: &mut process::Command) -> &mut process::Command {
     command.process_group(0)
 }
 
 /// The program, and all that it starts. Dropping the group kills them.
-pub struct Group {
+pub(crate) struct Group {
     leader: process::Child,
     /// `None` once the group is empty, since the system may then reuse its id.
     id: Option<Pid>,
@@ -68,12 +68,12 @@ pub struct Group {
 }
 
 impl Group {
-    pub fn on_terminal(program: &mut process::Command) -> io::Result<Group> {
+    pub(crate) fn on_terminal(program: &mut process::Command) -> io::Result<Group> {
         Group::start(program, Terminal::open().ok(), None)
     }
 
     /// Starts a program that can't use the terminal.
-    pub fn apart(program: &mut process::Command, mark: Option<String>) -> io::Result<Group> {
+    pub(crate) fn apart(program: &mut process::Command, mark: Option<String>) -> io::Result<Group> {
         adopt_orphans();
         Group::start(program, None, mark)
     }
@@ -94,7 +94,7 @@ impl Group {
     }
 
     /// Waits for the program itself.
-    pub async fn wait(&mut self) -> io::Result<ExitStatus> {
+    pub(crate) async fn wait(&mut self) -> io::Result<ExitStatus> {
         let Group { leader, id, terminal, .. } = self;
         let Some((terminal, id)) = terminal.as_mut().zip(*id) else { return leader.wait().await };
         loop {
@@ -137,7 +137,7 @@ impl Group {
     }
 
     /// Call it only after [`Group::wait`].
-    pub fn is_empty(&mut self) -> bool {
+    pub(crate) fn is_empty(&mut self) -> bool {
         if let Some(id) = self.id {
             self.sentinel = None;
             while let Ok(Some(_)) = os::waitpgid(id, WaitOptions::NOHANG) {}
@@ -160,7 +160,7 @@ impl Drop for Group {
 }
 
 /// Whether SIGTERM or SIGKILL ended a process. Shells and Java report them as 128 and the number.
-pub fn was_terminated(status: ExitStatus) -> bool {
+pub(crate) fn was_terminated(status: ExitStatus) -> bool {
     let number = status.signal().or(status.code().map(|code| code - 128));
     [os::Signal::TERM, os::Signal::KILL].iter().any(|signal| Some(signal.as_raw()) == number)
 }

@@ -9,14 +9,14 @@ use std::process::ExitStatus;
 use tokio::process;
 use tokio::signal::windows::{CtrlC, CtrlClose, ctrl_c, ctrl_close};
 
-pub struct Signals(CtrlC, CtrlClose);
+pub(crate) struct Signals(CtrlC, CtrlClose);
 
 impl Signals {
-    pub fn new() -> io::Result<Signals> {
+    pub(crate) fn new() -> io::Result<Signals> {
         Ok(Signals(ctrl_c()?, ctrl_close()?))
     }
 
-    pub async fn next(&mut self) -> Signal {
+    pub(crate) async fn next(&mut self) -> Signal {
         tokio::select! {
             _ = self.0.recv() => Signal::Interrupt,
             _ = self.1.recv() => Signal::HangUp,
@@ -26,24 +26,24 @@ impl Signals {
 
 /// `cmd` doesn't understand the `\"` of an ordinary argument. With `/S`, it removes the outer
 /// quotes, and takes the rest as it is written.
-pub fn shell(line: &str) -> process::Command {
+pub(crate) fn shell(line: &str) -> process::Command {
     let mut shell = process::Command::new("cmd");
     shell.args(["/D", "/S", "/C"]).raw_arg(format!("\"{line}\""));
     shell
 }
 
 /// Ctrl+C doesn't reach the command, nor what it leaves running.
-pub fn detached(command: &mut process::Command) -> &mut process::Command {
+pub(crate) fn detached(command: &mut process::Command) -> &mut process::Command {
     const CREATE_NEW_PROCESS_GROUP: u32 = 0x200;
     command.creation_flags(CREATE_NEW_PROCESS_GROUP)
 }
 
 /// The program, and all that it starts. The system kills them when the group is dropped, or when
 /// this process ends in whatever way.
-pub struct Group(Box<dyn ChildWrapper>);
+pub(crate) struct Group(Box<dyn ChildWrapper>);
 
 impl Group {
-    pub fn on_terminal(program: &mut process::Command) -> io::Result<Group> {
+    pub(crate) fn on_terminal(program: &mut process::Command) -> io::Result<Group> {
         let mut wrapped = CommandWrap::from(replace(program, process::Command::new("")));
         let job = wrapped.wrap(KillOnDrop).wrap(JobObject).spawn();
         // The program may be started again.
@@ -51,12 +51,15 @@ impl Group {
         job.map(Group)
     }
 
-    pub fn apart(program: &mut process::Command, _mark: Option<String>) -> io::Result<Group> {
+    pub(crate) fn apart(
+        program: &mut process::Command,
+        _mark: Option<String>,
+    ) -> io::Result<Group> {
         Group::on_terminal(program)
     }
 
     /// Waits for the program itself.
-    pub async fn wait(&mut self) -> io::Result<ExitStatus> {
+    pub(crate) async fn wait(&mut self) -> io::Result<ExitStatus> {
         self.0.inner_mut().wait().await
     }
 
@@ -71,12 +74,12 @@ impl Group {
         false
     }
 
-    pub fn is_empty(&mut self) -> bool {
+    pub(crate) fn is_empty(&mut self) -> bool {
         matches!(self.0.try_wait(), Ok(Some(_)))
     }
 }
 
 /// A process that is killed has the status 1.
-pub fn was_terminated(status: ExitStatus) -> bool {
+pub(crate) fn was_terminated(status: ExitStatus) -> bool {
     status.code() == Some(1)
 }

@@ -15,14 +15,14 @@ use highwater_words::texts;
 use std::time::SystemTime;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Life {
+pub(crate) enum Life {
     Running,
     Paused,
     Down,
 }
 
 /// A program that the tool has started, or is going to.
-pub struct Program {
+pub(crate) struct Program {
     pub orders: Orders,
     pub stopper: Stopper,
     pub life: Life,
@@ -206,40 +206,40 @@ impl Driver {
         }
     }
 
-    pub fn connections(&self) -> usize {
+    pub(crate) fn connections(&self) -> usize {
         self.peers.len()
     }
 
-    pub fn is_closing(&self) -> bool {
+    pub(crate) fn is_closing(&self) -> bool {
         self.presence.as_ref().is_some_and(Presence::is_closing)
     }
 
     /// Forgets the requests that were heard so far.
-    pub fn listen_anew(&mut self) {
+    pub(crate) fn listen_anew(&mut self) {
         if let Some(presence) = &mut self.presence {
             presence.heard = (!self.peers.is_empty()).then(Vec::new);
         }
     }
 
     /// The broker of the oldest request or response that is held.
-    pub fn held_for(&self) -> Option<NodeId> {
+    pub(crate) fn held_for(&self) -> Option<NodeId> {
         self.gate.first_held().map(|socket| socket.broker)
     }
 
     /// When the script has done this to the program.
-    pub fn times_of(&self, action: ProgramAction) -> impl Iterator<Item = Time> {
+    pub(crate) fn times_of(&self, action: ProgramAction) -> impl Iterator<Item = Time> {
         let (run, action) = (self.run(), Action::Program(action));
         let own = run.history().actions.iter();
         own.filter(move |it| run.schedule().actions[it.1 as usize].action == action).map(|it| it.0)
     }
 
     /// When the script has killed or stopped the program.
-    pub fn takedowns(&self) -> impl Iterator<Item = Time> {
+    pub(crate) fn takedowns(&self) -> impl Iterator<Item = Time> {
         self.times_of(ProgramAction::Crash).chain(self.times_of(ProgramAction::Stop))
     }
 
     /// Whether the program has never run, because the script starts it later.
-    pub fn awaits_first_start(&self) -> bool {
+    pub(crate) fn awaits_first_start(&self) -> bool {
         let (run, start) = (self.run(), Action::Program(ProgramAction::Start));
         let mut done = run.history().actions.iter();
         self.script.starts_program()
@@ -247,7 +247,7 @@ impl Driver {
     }
 
     /// Whether the script has left the program down, with no start to come.
-    pub fn is_down_for_good(&self) -> bool {
+    fn is_down_for_good(&self) -> bool {
         let start = Action::Program(ProgramAction::Start);
         self.program.as_ref().is_some_and(|program| program.life == Life::Down)
             && self.run().future().iter().all(|timed| timed.action != start)

@@ -13,7 +13,7 @@ fn is_declared(test: &Test, name: &str) -> bool {
     test.dead_letters.iter().any(|declared| declared == name)
 }
 
-pub fn is_dead_letter_topic(test: &Test, name: &str) -> bool {
+pub(crate) fn is_dead_letter_topic(test: &Test, name: &str) -> bool {
     let lower = name.to_ascii_lowercase();
     is_declared(test, name)
         || lower.split(['.', '-', '_']).any(|word| ["dlt", "dlq"].contains(&word))
@@ -26,7 +26,7 @@ fn is_named_for_retries(name: &str) -> bool {
 }
 
 /// For a topic that the program both writes and reads.
-pub fn may_hold_retries(test: &Test, name: &str, healthy: Option<&Profile>) -> bool {
+pub(crate) fn may_hold_retries(test: &Test, name: &str, healthy: Option<&Profile>) -> bool {
     (is_named_for_retries(name) || healthy.is_some_and(|it| it.is_new(name)))
         && !is_dead_letter_topic(test, name)
 }
@@ -46,9 +46,9 @@ fn keeps_sample(test: &Test, origin: Origin, (ids, number): (Ids, u32)) -> bool 
 }
 
 /// For each id, the new dead-letter topics that have its record, and not only the id.
-pub type Copies = BTreeMap<u32, BTreeSet<String>>;
+pub(crate) type Copies = BTreeMap<u32, BTreeSet<String>>;
 
-pub fn copies(test: &Test, driver: &Driver, ids: Ids, healthy: &Profile) -> Copies {
+pub(crate) fn copies(test: &Test, driver: &Driver, ids: Ids, healthy: &Profile) -> Copies {
     let (run, mut copies) = (driver.run(), Copies::new());
     for own in existing(run) {
         let topic = topic_of(run, own);
@@ -79,7 +79,7 @@ fn letter_topic<'a>(
 
 /// Ids that lack their results, and are only in a new topic that isn't known to keep their records.
 /// A control run with the same ids can show that this is their usual way.
-pub fn stranded<'a>(
+pub(crate) fn stranded<'a>(
     test: &Test,
     (trial, healthy): (&'a Trial, &Profile),
     control: Option<&Trial>,
@@ -99,7 +99,7 @@ pub fn stranded<'a>(
 }
 
 /// Why [`stranded`] ids may be lost.
-pub fn stranded_doubt(test: &Test, stranded: &BTreeMap<u32, &String>) -> Option<String> {
+pub(crate) fn stranded_doubt(test: &Test, stranded: &BTreeMap<u32, &String>) -> Option<String> {
     let (x, topic) = (texts(test.lang).service, stranded.values().next()?);
     let ids = count(stranded.values().filter(|it| *it == topic).count() as u64);
     Some(match is_dead_letter_topic(test, topic) {
@@ -110,7 +110,7 @@ pub fn stranded_doubt(test: &Test, stranded: &BTreeMap<u32, &String>) -> Option<
 }
 
 /// One for each topic that accounts for ids.
-pub fn notes(
+pub(crate) fn notes(
     test: &Test,
     (trial, healthy): (&Trial, &Profile),
     stranded: &BTreeMap<u32, &String>,
@@ -126,7 +126,11 @@ pub fn notes(
 }
 
 /// Why these ids, which have no result, may be dead letters and not lost.
-pub fn doubt(test: &Test, (trial, healthy): (&Trial, &Profile), missing: &[u32]) -> Option<String> {
+pub(crate) fn doubt(
+    test: &Test,
+    (trial, healthy): (&Trial, &Profile),
+    missing: &[u32],
+) -> Option<String> {
     read_again(test, trial, missing).or_else(|| unreadable(test, (trial, healthy), missing))
 }
 

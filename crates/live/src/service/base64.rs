@@ -7,7 +7,7 @@ use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 const LENGTH_MIN: usize = 12;
 
 /// The contents of each stretch of these bytes that is valid base64.
-pub fn decoded(bytes: &[u8]) -> impl Iterator<Item = Vec<u8>> {
+pub(crate) fn decoded(bytes: &[u8]) -> impl Iterator<Item = Vec<u8>> {
     let texts = bytes.split(|byte| !byte.is_ascii_alphanumeric() && !b"+/-_".contains(byte));
     texts
         .filter(|text| text.len() >= LENGTH_MIN)

@@ -12,7 +12,7 @@ use highwater_sim::schedule::{RequestKind, Traffic};
 use highwater_words::{ServiceTexts, texts};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Scenario {
+pub(crate) enum Scenario {
     LeaderCut,
     WritesRefused,
     /// No retry helps, as after a delivery timeout, which would take minutes.
@@ -39,7 +39,7 @@ use Scenario::*;
 pub const DEPENDENCY_DOWN: &str = "dependency-down";
 
 /// Those that find most come first.
-pub const CATALOGUE: [(Scenario, &str); 15] = [
+const CATALOGUE: [(Scenario, &str); 15] = [
     (LeaderCut, "leader-cut"),
     (Malformed, "malformed"),
     (DependencyDown, DEPENDENCY_DOWN),
@@ -63,7 +63,7 @@ const COMMITS: Traffic = Traffic { request: RequestKind::Commit, is_response: fa
 const COMMITTED: Traffic = Traffic { is_response: true, ..COMMITS };
 
 /// How long a backlog keeps the program busy, and how many ids it has at most.
-pub const BACKLOG: (Micros, u64) = (Micros::from_secs(20), 1_000);
+pub(crate) const BACKLOG: (Micros, u64) = (Micros::from_secs(20), 1_000);
 /// The same for a burst that only has to outlast the timer of a commit.
 const BURST: (Micros, u64) = (Micros::from_secs(10), 500);
 /// In milliseconds: for so long, input from `--send` piles up.
@@ -73,12 +73,12 @@ pub fn names() -> impl Iterator<Item = &'static str> {
     CATALOGUE.into_iter().map(|(_, name)| name)
 }
 
-pub fn find(name: &str) -> Option<Scenario> {
+pub(crate) fn find(name: &str) -> Option<Scenario> {
     CATALOGUE.into_iter().find(|(_, own)| *own == name).map(|(scenario, _)| scenario)
 }
 
 /// What the user has asked for, in the catalogue's order.
-pub fn wanted(test: &Test) -> Vec<Scenario> {
+pub(crate) fn wanted(test: &Test) -> Vec<Scenario> {
     let is_wanted = |(scenario, name): &(Scenario, &str)| match &test.only[..] {
         [] => *scenario != LongOutage && test.skip.iter().all(|it| it != name),
         only => only.iter().any(|it| it == name),
@@ -90,11 +90,11 @@ pub fn wanted(test: &Test) -> Vec<Scenario> {
 }
 
 impl Scenario {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         CATALOGUE.into_iter().find(|(own, _)| *own == self).map_or("script", |(_, name)| name)
     }
 
-    pub fn title(self, x: &ServiceTexts) -> &'static str {
+    pub(crate) fn title(self, x: &ServiceTexts) -> &'static str {
         match self {
             LeaderCut => x.leader_cut,
             WritesRefused => x.writes_refused,
@@ -116,7 +116,7 @@ impl Scenario {
     }
 
     /// As far as the call alone decides that.
-    pub fn can_run(self, test: &Test) -> bool {
+    pub(crate) fn can_run(self, test: &Test) -> bool {
         match self {
             // Windows has neither SIGSTOP nor SIGTERM, and `--kill` can't pause a container.
             Evicted | Deployment if cfg!(windows) => false,
@@ -131,7 +131,7 @@ impl Scenario {
     }
 
     /// Whether the program can meet this failure, even if the test can't cause it.
-    pub fn applies_to(self, program: &Profile, test: &Test) -> bool {
+    pub(crate) fn applies_to(self, program: &Profile, test: &Test) -> bool {
         let is_service = !test.is_job();
         match self {
             LeaderCut => program.brokers > 1,
@@ -151,7 +151,7 @@ impl Scenario {
     }
 
     /// Why a pass would claim too much while this scenario is left out. `None` if it needn't run.
-    pub fn gap(self, program: &Profile, test: &Test) -> Option<String> {
+    pub(crate) fn gap(self, program: &Profile, test: &Test) -> Option<String> {
         let t = texts(test.lang);
         let reason = match self {
             _ if !self.applies_to(program, test) && test.only.is_empty() => return None,
@@ -168,11 +168,11 @@ impl Scenario {
     }
 
     /// The others begin once the program has shown that it works.
-    pub fn is_from_start(self) -> bool {
+    pub(crate) fn is_from_start(self) -> bool {
         matches!(self, KillBeforeCommit | ColdStart)
     }
 
-    pub fn faults(self, stage: &Stage) -> Faults {
+    pub(crate) fn faults(self, stage: &Stage) -> Faults {
         let (all, evict) = (brokers(stage.brokers.clone()), named(Evict, &stage.program));
         // These faults stall the input too, so later a relay has nothing to write.
         let during_write = |millis: u64, lines: Vec<Fault>| match stage.writes {

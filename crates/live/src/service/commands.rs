@@ -21,11 +21,11 @@ const SEND_LIMIT: Duration = Duration::from_secs(10);
 /// The least time between two readings, and that between two ids.
 const PAUSE: Duration = Duration::from_millis(333);
 /// Ids from this number on only show when the service is ready, and aren't judged.
-pub const FIRST_PROBE: u32 = 9_000;
+pub(crate) const FIRST_PROBE: u32 = 9_000;
 
 /// What `--results` has printed.
 #[derive(Clone, Default)]
-pub struct Reading {
+pub(crate) struct Reading {
     /// In how many lines each id is.
     pub ids: BTreeMap<u32, u32>,
     /// How often each line is there, by its hash.
@@ -33,7 +33,7 @@ pub struct Reading {
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub enum Pace {
+pub(crate) enum Pace {
     #[default]
     Off,
     Probing,
@@ -43,7 +43,7 @@ pub enum Pace {
 }
 
 #[derive(Default)]
-pub struct Board {
+pub(crate) struct Board {
     /// The last one that succeeded.
     pub reading: Option<Arc<Reading>>,
     /// Why the last one failed, if it did.
@@ -64,7 +64,7 @@ pub struct Board {
 struct Shared(Mutex<Board>, Condvar);
 
 /// Dropping it ends the commands that are running.
-pub struct Commands {
+pub(crate) struct Commands {
     shared: Arc<Shared>,
     has_results: bool,
     worker: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
@@ -84,7 +84,11 @@ impl Shared {
 }
 
 impl Commands {
-    pub fn start(test: &Test, ids: Ids, (folder, servers): (&Path, &str)) -> io::Result<Commands> {
+    pub(crate) fn start(
+        test: &Test,
+        ids: Ids,
+        (folder, servers): (&Path, &str),
+    ) -> io::Result<Commands> {
         let (shared, (stop, stopped)) = (Arc::<Shared>::default(), oneshot::channel());
         let shell = Shell::new(test.lang).with("HIGHWATER_DIR", folder);
         let own = Worker { shared: shared.clone(), ids, shell, servers: servers.to_owned() };
@@ -102,7 +106,7 @@ impl Commands {
     }
 
     /// Runs `--before`, if there is one.
-    pub fn prepare(test: &Test, folder: &Path) -> Result<(), Error> {
+    pub(crate) fn prepare(test: &Test, folder: &Path) -> Result<(), Error> {
         let (Some(command), x) = (&test.before, texts(test.lang).service) else { return Ok(()) };
         let shell = Shell::new(test.lang).with("HIGHWATER_DIR", folder);
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
@@ -118,12 +122,12 @@ impl Commands {
         result.map_err(|error| x.before_failed(&error).into())
     }
 
-    pub fn board(&self) -> MutexGuard<'_, Board> {
+    pub(crate) fn board(&self) -> MutexGuard<'_, Board> {
         self.shared.board()
     }
 
     /// Waits until so many more readings have ended. Of two, one has begun after this call.
-    pub fn await_readings(&self, count: u64) {
+    pub(crate) fn await_readings(&self, count: u64) {
         let board = self.board();
         let wanted = board.readings + count;
         drop(self.shared.1.wait_while(board, |it| self.has_results && it.readings < wanted));
@@ -198,7 +202,7 @@ impl Worker {
     }
 }
 
-pub fn hash(parts: &[&[u8]]) -> u64 {
+pub(crate) fn hash(parts: &[&[u8]]) -> u64 {
     let mut hasher = DefaultHasher::new();
     for part in parts {
         hasher.write_usize(part.len());

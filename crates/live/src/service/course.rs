@@ -10,7 +10,7 @@ mod job;
 mod proof;
 mod service;
 
-pub use service::BURST;
+pub(crate) use service::BURST;
 
 use super::Test;
 use super::catalogue::Scenario;
@@ -37,7 +37,7 @@ const RECOVERY_MAX: Micros = Micros::from_secs(60);
 const RESTART_MAX: u64 = 8;
 
 #[derive(Clone, Copy)]
-pub enum Purpose<'a> {
+pub(crate) enum Purpose<'a> {
     Healthy,
     /// A healthy run with a scenario's ids, and so many of them.
     Control(u32, &'a Profile),
@@ -71,7 +71,7 @@ enum Step {
 
 /// Why a run was cut short.
 #[derive(Clone, PartialEq, Eq)]
-pub enum Halt {
+pub(crate) enum Halt {
     Interrupted,
     /// Before any fault.
     Exited(Exit),
@@ -96,7 +96,7 @@ pub enum Halt {
 
 /// What a run's course has shown.
 #[derive(Default)]
-pub struct Record {
+pub(crate) struct Record {
     /// `None` if the run took all its steps.
     pub halt: Option<Halt>,
     pub is_over: bool,
@@ -138,7 +138,7 @@ pub struct Record {
     pub last_reading: Option<Arc<Reading>>,
 }
 
-pub struct Course<'a> {
+pub(crate) struct Course<'a> {
     test: &'a Test,
     purpose: Purpose<'a>,
     ids: Ids,
@@ -171,7 +171,7 @@ pub struct Course<'a> {
 }
 
 impl<'a> Course<'a> {
-    pub fn new(
+    pub(crate) fn new(
         test: &'a Test,
         (purpose, ids): (Purpose<'a>, Ids),
         others: &'a Others,
@@ -205,7 +205,7 @@ impl<'a> Course<'a> {
         }
     }
 
-    pub fn tick(&mut self, driver: &mut Driver) {
+    pub(crate) fn tick(&mut self, driver: &mut Driver) {
         if self.step == Step::Over {
             return;
         }

@@ -69,7 +69,7 @@ pub fn forecast(test: &Test) -> Vec<String> {
 }
 
 /// Says so if the healthy run has shown that the forecast is much too short.
-pub fn correction(
+pub(crate) fn correction(
     test: &Test,
     scenarios: &[Scenario],
     healthy: &Profile,

@@ -20,7 +20,7 @@ use std::collections::BTreeSet;
 const BEHIND_MAX: Micros = Micros::from_secs(5);
 
 /// Why a run can't be judged, and what to change. `None` if it can.
-pub fn flaw(test: &Test, trial: &Trial) -> Option<String> {
+pub(crate) fn flaw(test: &Test, trial: &Trial) -> Option<String> {
     let (t, driver) = (texts(test.lang), &trial.ended.driver);
     let (x, around, now) = (t.service, driver.circumstances(), short_instant(driver.run().now()));
     if let Some(limit) = around.limit {
@@ -78,7 +78,7 @@ fn exited(test: &Test, exit: &Exit) -> String {
     }
 }
 
-pub fn read_topics(trial: &Trial) -> Vec<String> {
+pub(crate) fn read_topics(trial: &Trial) -> Vec<String> {
     let run = trial.ended.driver.run();
     let names = run.history().program.read.iter().map(|id| lane(run, *id).0);
     Vec::from_iter(BTreeSet::from_iter(names))
@@ -119,7 +119,7 @@ fn foreign_results(trial: &Trial, t: &Texts) -> Option<String> {
 
 /// Says so if the program ends with many more connections than it had `earlier`. There is room for
 /// each to be replaced, and for one more client with a coordinator.
-pub fn leak(test: &Test, trial: &Trial, earlier: usize) -> Option<String> {
+pub(crate) fn leak(test: &Test, trial: &Trial, earlier: usize) -> Option<String> {
     let brokers = trial.ended.driver.run().schedule().brokers.len();
     let (last, most) = (trial.record.last_connections, 2 * earlier + brokers + 2);
     (last > most.max(test.connections) && !test.is_job()).then(|| {
@@ -129,7 +129,7 @@ pub fn leak(test: &Test, trial: &Trial, earlier: usize) -> Option<String> {
 }
 
 /// The same as [`flaw`], for a run without faults.
-pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
+pub(crate) fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
     let (t, due) = (texts(test.lang), trial.survey.due());
     let waiting = due.clone().filter(|(_, it)| it.waits && it.results.is_empty()).count();
     let is_empty = if test.is_job() { trial.items.all == 0 } else { !trial.survey.has_results };
@@ -161,7 +161,7 @@ pub fn healthy_flaw(test: &Test, trial: &Trial) -> Option<String> {
 }
 
 /// A job's lines have no ids, so those of earlier runs can't be told from them.
-pub fn old_lines(test: &Test, trial: &Trial) -> Option<String> {
+pub(crate) fn old_lines(test: &Test, trial: &Trial) -> Option<String> {
     let has_lines = trial.record.first_reading.as_ref().is_some_and(|it| !it.lines.is_empty());
     has_lines.then(|| texts(test.lang).service.old_lines.to_owned())
 }

@@ -18,7 +18,7 @@ use highwater_sim::ledger::Fate;
 use highwater_sim::schedule::ProgramAction;
 use highwater_words::{Texts, texts};
 
-pub struct Harm {
+pub(crate) struct Harm {
     pub kind: FindingKind,
     pub count: u64,
     /// Empty for a job, and where only the brokers show the harm.
@@ -26,7 +26,7 @@ pub struct Harm {
 }
 
 #[derive(Default)]
-pub struct Judgement {
+pub(crate) struct Judgement {
     pub harms: Vec<Harm>,
     pub doubts: Vec<String>,
     pub notes: Vec<String>,
@@ -44,7 +44,7 @@ fn suspects<'a>(
 
 /// A healthy run that must follow a scenario before that is judged.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Control {
+pub(crate) enum Control {
     /// Shows what the scenario's ids should have given. A program may drop some on purpose, and
     /// the first healthy run misses a rare rule of that kind.
     SameIds,
@@ -55,7 +55,7 @@ pub enum Control {
     NewBacklog,
 }
 
-pub fn control(test: &Test, trial: &Trial, healthy: &Profile) -> Option<Control> {
+pub(crate) fn control(test: &Test, trial: &Trial, healthy: &Profile) -> Option<Control> {
     let missing = Vec::from_iter(suspects(trial, healthy).map(|(number, _)| number));
     let is_stalled = matches!(trial.record.halt, Some(Halt::Stalled(_)));
     let is_scattered = missing.windows(2).all(|pair| pair[0] + 1 < pair[1]);
@@ -109,7 +109,12 @@ fn shortfall(trial: &Trial, healthy: &Profile) -> u64 {
 }
 
 /// `control` is there if [`control`] asks for one.
-pub fn judge(test: &Test, trial: &Trial, healthy: &Profile, control: Option<&Trial>) -> Judgement {
+pub(crate) fn judge(
+    test: &Test,
+    trial: &Trial,
+    healthy: &Profile,
+    control: Option<&Trial>,
+) -> Judgement {
     let (t, mut own, lost) = (texts(test.lang), Judgement::default(), trial.lost());
     let flaw = match trial.record.halt {
         Some(Halt::NeverRead | Halt::NoResult) => {

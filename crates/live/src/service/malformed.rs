@@ -8,7 +8,7 @@ use highwater_sim::Run;
 use highwater_words::Texts;
 use std::collections::BTreeSet;
 
-pub struct Blockage {
+pub(crate) struct Blockage {
     pub place: (PartitionId, Offset),
     /// The first id behind that record.
     pub next: u32,
@@ -20,7 +20,7 @@ pub struct Blockage {
 impl Blockage {
     /// The first one that was fetched, is not committed, and has no result behind it.
     /// Ids from `first_later` on were fed after the malformed records.
-    pub fn find(survey: &Survey, driver: &Driver, first_later: u32) -> Option<Blockage> {
+    pub(crate) fn find(survey: &Survey, driver: &Driver, first_later: u32) -> Option<Blockage> {
         let (place, next) = survey.malformed.iter().find_map(|&(id, offset)| {
             let is_behind = |it: &Trace| it.places.iter().any(|own| own.0 == id && own.1 > offset);
             let mut behind = survey.due().filter(|(_, trace)| is_behind(trace));
@@ -36,7 +36,7 @@ impl Blockage {
         Some(Blockage { place, next, waiting: waiting.count() as u64, others })
     }
 
-    pub fn describe(&self, run: &Run, t: &Texts) -> String {
+    pub(crate) fn describe(&self, run: &Run, t: &Texts) -> String {
         let (own, offset) = (partition_name(run, self.place.0), self.place.1.to_string());
         let others = Vec::from_iter(self.others.iter().map(|id| partition_name(run, *id)));
         match others.is_empty() {

@@ -25,7 +25,7 @@ const TAIL: u64 = 32 << 10;
 /// Characters of one of its lines.
 const LINE_MAX: usize = 500;
 
-pub fn html(
+pub(crate) fn html(
     lang: Lang,
     trial: &Trial,
     (finding, story): (&FindingReport, &Story),

@@ -14,7 +14,7 @@ const TIMED_COMMITS: usize = 3;
 const USUAL_PACE: Micros = Micros::from_millis(50);
 const USUAL_SIZE_LIMIT: u64 = 1_048_588;
 
-pub struct Stage {
+pub(crate) struct Stage {
     pub program: String,
     pub brokers: Vec<NodeId>,
     /// The one that a held write is for, or else that of a partition which the program reads.
@@ -34,7 +34,7 @@ pub struct Stage {
 }
 
 /// One input.
-pub struct Inlet {
+pub(crate) struct Inlet {
     /// The producers of its ids, and of its malformed records.
     pub feed: String,
     pub spoiler: String,
@@ -45,7 +45,7 @@ pub struct Inlet {
 
 impl Stage {
     /// Before any run. The outputs are the script's topics that aren't fed.
-    pub fn guessed(schedule: &Schedule, scripts: &Scripts) -> Stage {
+    pub(crate) fn guessed(schedule: &Schedule, scripts: &Scripts) -> Stage {
         let brokers = Vec::from_iter(schedule.brokers.iter().map(|broker| broker.id));
         let is_output = |name: &&str| {
             !name.starts_with("__") && scripts.inputs.iter().all(|input| input.topic != *name)
@@ -73,7 +73,7 @@ impl Stage {
     }
 
     /// As the cluster is now. `healthy` knows the topics that the program hasn't written to yet.
-    pub fn of(driver: &Driver, test: &Test, healthy: &Profile) -> Stage {
+    pub(crate) fn of(driver: &Driver, test: &Test, healthy: &Profile) -> Stage {
         let (run, image) = (driver.run(), driver.run().metadata());
         let mut stage = Stage::guessed(run.schedule(), &test.scripts);
         let mut read = run.history().program.read.iter();

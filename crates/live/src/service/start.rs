@@ -22,7 +22,7 @@ fn unknown_topics(driver: &Driver) -> BTreeMap<String, Time> {
 }
 
 /// Those of them that still don't exist.
-pub fn missing_topics(driver: &Driver) -> BTreeMap<String, Time> {
+pub(crate) fn missing_topics(driver: &Driver) -> BTreeMap<String, Time> {
     let mut all = unknown_topics(driver);
     all.retain(|name, _| driver.run().metadata().topic_named(name).is_none());
     all
@@ -55,7 +55,7 @@ fn ignores_input(trial: &Trial) -> bool {
 }
 
 /// `symptom` says how the run ended, and what to change if nothing more is known.
-pub fn explain(symptom: String, has_exited: bool, trial: &Trial, t: &Texts) -> String {
+pub(crate) fn explain(symptom: String, has_exited: bool, trial: &Trial, t: &Texts) -> String {
     let (driver, x) = (&trial.ended.driver, t.service);
     let (wanted, input) = (wanted_topics(driver, has_exited), failed_input(trial));
     let topics = wanted.first().map(|first| x.missing_topics(&listed(&wanted, t), first));

@@ -28,7 +28,7 @@ const TIMES_MAX: usize = 2;
 const SHORTLY_AFTER: Micros = Micros::from_millis(500);
 const INTO_FAULT: Micros = Micros::from_secs(5);
 
-pub struct Story {
+pub(crate) struct Story {
     pub summary: String,
     pub steps: Vec<EvidenceReport>,
     pub cause: Option<String>,
@@ -57,7 +57,7 @@ struct Teller<'a> {
     steps: Vec<(Time, String)>,
 }
 
-pub fn tell(
+pub(crate) fn tell(
     test: &Test,
     scenario: Scenario,
     (trial, healthy): (&Trial, &Profile),

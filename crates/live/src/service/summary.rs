@@ -13,7 +13,7 @@ use highwater_report::service::{FindingKind, FindingReport, ScenarioReport, Serv
 use highwater_words::{Lang, Texts, texts};
 use std::collections::BTreeSet;
 
-pub fn word(kind: FindingKind) -> &'static str {
+pub(crate) fn word(kind: FindingKind) -> &'static str {
     match kind {
         FindingKind::Lost => "lost",
         FindingKind::Stalled => "stalled",
@@ -22,12 +22,12 @@ pub fn word(kind: FindingKind) -> &'static str {
 }
 
 /// Seconds with one decimal, so that steps stand in a column.
-pub fn seconds(time_us: u64) -> String {
+pub(crate) fn seconds(time_us: u64) -> String {
     format!("{:.1} s", time_us as f64 / 1e6)
 }
 
 /// A wait, without the fraction of a second by which it was late.
-pub fn whole_seconds(length: Micros) -> String {
+pub(crate) fn whole_seconds(length: Micros) -> String {
     rough_duration(Micros::from_secs(length.0 / 1_000_000))
 }
 
@@ -58,7 +58,7 @@ pub fn unfinished(lang: Lang) -> ServiceReport {
 }
 
 /// Says so if a healthy cluster doesn't get every id through. Those that it misses aren't judged.
-pub fn of_healthy(test: &Test, trial: &Trial, profile: &Profile) -> Option<String> {
+pub(crate) fn of_healthy(test: &Test, trial: &Trial, profile: &Profile) -> Option<String> {
     let due = trial.survey.due();
     let missing = due.clone().filter(|(_, trace)| trace.results.is_empty()).count() as u64;
     let sentence =
@@ -66,7 +66,7 @@ pub fn of_healthy(test: &Test, trial: &Trial, profile: &Profile) -> Option<Strin
     (profile.each.is_none() && missing > 0).then(sentence)
 }
 
-pub fn report(test: &Test, parts: Vec<Part>, is_interrupted: bool) -> ServiceReport {
+pub(crate) fn report(test: &Test, parts: Vec<Part>, is_interrupted: bool) -> ServiceReport {
     let (t, mut report) = (texts(test.lang), unfinished(test.lang));
     for Part { scenario, findings, caveats } in parts {
         report.findings.extend(findings);

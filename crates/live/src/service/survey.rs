@@ -12,11 +12,11 @@ use highwater_words::Texts;
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 /// How often an id is in each topic. What `--results` prints has the empty name.
-pub type Counts = BTreeMap<String, u32>;
+pub(crate) type Counts = BTreeMap<String, u32>;
 
 /// What became of one id.
 #[derive(Clone, Default)]
-pub struct Trace {
+pub(crate) struct Trace {
     /// Whether the program was given it: it is in every input's log, or its command has succeeded.
     pub is_due: bool,
     /// Where the program can read it: in the input, and in topics that it both writes and reads.
@@ -39,13 +39,13 @@ pub struct Trace {
 
 impl Trace {
     /// Whether the program has made anything of it, such as a result or a dead letter.
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         !self.results.is_empty() || !self.topics.is_empty()
     }
 }
 
 #[derive(Clone, Default)]
-pub struct Survey {
+pub(crate) struct Survey {
     /// Without the probes.
     pub ids: BTreeMap<u32, Trace>,
     /// The input's records that have no id.
@@ -62,7 +62,7 @@ pub struct Survey {
 
 /// What a survey counts.
 #[derive(Clone, Copy)]
-pub struct Scope<'a> {
+pub(crate) struct Scope<'a> {
     pub ids: Ids,
     /// Only the commits of its groups count. `None` in a run that finds out what is healthy.
     pub healthy: Option<&'a Profile>,
@@ -72,7 +72,7 @@ pub struct Scope<'a> {
 
 /// What the healthy run has shown.
 #[derive(Clone, Default)]
-pub struct Profile {
+pub(crate) struct Profile {
     /// The results of each id, if all have the same.
     pub each: Option<Counts>,
     /// Where every id with a result has one. Its other ways may not depend on the id.
@@ -112,32 +112,32 @@ pub struct Profile {
 
 /// A job's results.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub struct Items {
+pub(crate) struct Items {
     pub all: u64,
     pub distinct: u64,
 }
 
-pub fn topic_of<'a>(run: &'a Run, own: &PartitionHistory) -> &'a str {
+pub(crate) fn topic_of<'a>(run: &'a Run, own: &PartitionHistory) -> &'a str {
     run.schedule().topic_name(own.topic)
 }
 
 /// A partition's topic and number.
-pub fn lane(run: &Run, id: PartitionId) -> (String, u16) {
+pub(crate) fn lane(run: &Run, id: PartitionId) -> (String, u16) {
     let own = &run.history().partitions[usize::from(id.0)];
     (topic_of(run, own).to_owned(), own.index)
 }
 
 /// As in `orders/0`.
-pub fn partition_name(run: &Run, id: PartitionId) -> String {
+pub(crate) fn partition_name(run: &Run, id: PartitionId) -> String {
     let (topic, index) = lane(run, id);
     format!("{topic}/{index}")
 }
 
-pub fn listed(topics: &BTreeSet<String>, t: &Texts) -> String {
+pub(crate) fn listed(topics: &BTreeSet<String>, t: &Texts) -> String {
     Vec::from_iter(topics.iter().map(String::as_str)).join(t.verdict.list)
 }
 
-pub fn existing(run: &Run) -> impl Iterator<Item = &PartitionHistory> {
+pub(crate) fn existing(run: &Run) -> impl Iterator<Item = &PartitionHistory> {
     run.history()
         .partitions
         .iter()
@@ -150,12 +150,15 @@ fn in_use(run: &Run) -> impl Iterator<Item = &PartitionHistory> {
         .filter(|own| !run.history().is_internal(own.partition) || own.high_watermark.highest() > 0)
 }
 
-pub fn inputs<'a>(test: &'a Test, run: &'a Run) -> impl Iterator<Item = &'a PartitionHistory> {
+pub(crate) fn inputs<'a>(
+    test: &'a Test,
+    run: &'a Run,
+) -> impl Iterator<Item = &'a PartitionHistory> {
     existing(run).filter(|own| test.scripts.inputs.iter().any(|it| it.topic == topic_of(run, own)))
 }
 
 /// Whether every partition in use has a leader that can take writes.
-pub fn is_available(run: &Run) -> bool {
+pub(crate) fn is_available(run: &Run) -> bool {
     in_use(run).all(|own| {
         run.metadata().partition(own.partition).is_some_and(|now| {
             let needed = own.min_insync_replicas.last().unwrap_or(1);
@@ -166,12 +169,12 @@ pub fn is_available(run: &Run) -> bool {
 }
 
 /// Kafka Streams keeps state in these. They are no results, and what gets there depends on timing.
-pub fn is_working_topic(name: &str) -> bool {
+pub(crate) fn is_working_topic(name: &str) -> bool {
     name.ends_with("-changelog") || name.ends_with("-repartition")
 }
 
 impl Survey {
-    pub fn take(test: &Test, scope: Scope, driver: &Driver, board: &Board) -> Survey {
+    pub(crate) fn take(test: &Test, scope: Scope, driver: &Driver, board: &Board) -> Survey {
         let Scope { ids, healthy, others } = scope;
         let (run, mut survey) = (driver.run(), Survey::default());
         let mut fed: BTreeMap<u32, BTreeSet<&str>> = BTreeMap::new();
@@ -236,7 +239,7 @@ impl Survey {
     }
 
     /// Of two readings, the higher count holds.
-    pub fn add(&mut self, reading: &Reading) {
+    pub(crate) fn add(&mut self, reading: &Reading) {
         self.has_results |= !reading.ids.is_empty();
         for (number, count) in reading.ids.range(..FIRST_PROBE) {
             let own =
@@ -266,12 +269,12 @@ impl Survey {
         }
     }
 
-    pub fn topics_with_ids(&self) -> BTreeSet<String> {
+    pub(crate) fn topics_with_ids(&self) -> BTreeSet<String> {
         self.ids.values().flat_map(|trace| trace.topics.iter().cloned()).collect()
     }
 
     /// The partitions in which ids wait, and none from this number on is done.
-    pub fn stuck_partitions(&self, first: u32) -> BTreeSet<PartitionId> {
+    pub(crate) fn stuck_partitions(&self, first: u32) -> BTreeSet<PartitionId> {
         let partitions = |trace: &Trace| Vec::from_iter(trace.places.iter().map(|(id, _)| *id));
         let waiting = self.due().filter(|(_, trace)| trace.waits && !trace.is_done());
         let done = self.due().filter(|(number, trace)| *number >= first && trace.is_done());
@@ -279,17 +282,17 @@ impl Survey {
         &BTreeSet::from_iter(waiting.flat_map(|(_, trace)| partitions(trace))) - &moving
     }
 
-    pub fn has_commit_from(&self, first: u32) -> bool {
+    pub(crate) fn has_commit_from(&self, first: u32) -> bool {
         self.ids.range(first..).any(|(_, trace)| trace.is_committed)
     }
 
-    pub fn due(&self) -> impl Iterator<Item = (u32, &Trace)> + Clone {
+    pub(crate) fn due(&self) -> impl Iterator<Item = (u32, &Trace)> + Clone {
         self.ids.iter().filter(|(_, trace)| trace.is_due).map(|(number, trace)| (*number, trace))
     }
 }
 
 /// Those of the ids in a record.
-pub fn numbers(ids: Ids, origin: Origin) -> BTreeSet<u32> {
+pub(crate) fn numbers(ids: Ids, origin: Origin) -> BTreeSet<u32> {
     match origin {
         Origin::Program(record) => {
             let [key, value] = [record.key, record.value].map(Option::unwrap_or_default);
@@ -306,13 +309,13 @@ pub fn numbers(ids: Ids, origin: Origin) -> BTreeSet<u32> {
 }
 
 /// Whether any group has committed past a record.
-pub fn is_committed(run: &Run, (id, offset): (PartitionId, Offset)) -> bool {
+pub(crate) fn is_committed(run: &Run, (id, offset): (PartitionId, Offset)) -> bool {
     let mut commits = run.history().program.commits.iter();
     commits.any(|((own, _), series)| *own == id && series.last() > Some(offset))
 }
 
 /// When the program was sent a record.
-pub fn fetches(driver: &Driver, (id, offset): (PartitionId, Offset)) -> Vec<Time> {
+pub(crate) fn fetches(driver: &Driver, (id, offset): (PartitionId, Offset)) -> Vec<Time> {
     let has = |it: &Sighting| {
         matches!(it, Sighting::Fetched { partition, offsets }
             if *partition == id && offsets.contains(&offset))
@@ -335,7 +338,7 @@ fn committed(run: &Run, groups: Option<&BTreeSet<String>>) -> BTreeMap<Partition
 }
 
 /// When the program was sent records once more, of partitions for which it commits.
-pub fn refetches(driver: &Driver) -> impl Iterator<Item = Time> {
+pub(crate) fn refetches(driver: &Driver) -> impl Iterator<Item = Time> {
     let commits = driver.run().history().program.commits.keys();
     let mut ends = BTreeMap::from_iter(commits.map(|(partition, _)| (*partition, 0)));
     driver.cluster().sightings().iter().filter_map(move |(time, sighting)| match sighting {
@@ -349,7 +352,7 @@ pub fn refetches(driver: &Driver) -> impl Iterator<Item = Time> {
 
 impl Items {
     /// The lines of `--results`, or else the records that `read_committed` gets.
-    pub fn of(test: &Test, driver: &Driver, reading: Option<&Reading>) -> Items {
+    pub(crate) fn of(test: &Test, driver: &Driver, reading: Option<&Reading>) -> Items {
         let (run, mut records) = (driver.run(), HashMap::<u64, u32>::new());
         let written =
             existing(run).filter(|own| run.history().program.written.contains(&own.partition));
@@ -370,7 +373,7 @@ impl Items {
 
 impl Profile {
     /// All but what the run's course has shown.
-    pub fn of(driver: &Driver, survey: &Survey, others: Others) -> Profile {
+    pub(crate) fn of(driver: &Driver, survey: &Survey, others: Others) -> Profile {
         let (run, program) = (driver.run(), &driver.run().history().program);
         let replicas = |own: &PartitionHistory| {
             run.metadata().partition(own.partition).map_or(0, |it| it.replicas.len() as i64)
@@ -415,11 +418,11 @@ impl Profile {
     /// Whether an id has all its results, as far as that is known. One that the program has set
     /// aside in another topic, such as a dead-letter topic, needs none. Nor does one that still
     /// waits in a retry topic.
-    pub fn is_complete(&self, trace: &Trace) -> bool {
+    pub(crate) fn is_complete(&self, trace: &Trace) -> bool {
         self.aside(trace).is_some() || trace.awaits_retry || self.has_all_results(trace)
     }
 
-    pub fn has_all_results(&self, trace: &Trace) -> bool {
+    pub(crate) fn has_all_results(&self, trace: &Trace) -> bool {
         let has = |(place, count): (&String, &u32)| trace.results.get(place) >= Some(count);
         let has_common = || self.common.iter().all(|place| trace.results.contains_key(place));
         self.has_usual_result(trace)
@@ -432,16 +435,16 @@ impl Profile {
     }
 
     /// Whether an id from this number on has a result as in the healthy run.
-    pub fn works_from(&self, survey: &Survey, first: u32) -> bool {
+    pub(crate) fn works_from(&self, survey: &Survey, first: u32) -> bool {
         survey.ids.range(first..).any(|(_, trace)| self.has_usual_result(trace))
     }
 
     /// A topic that has the id, and had none in the healthy run.
-    pub fn aside<'a>(&self, trace: &'a Trace) -> Option<&'a String> {
+    pub(crate) fn aside<'a>(&self, trace: &'a Trace) -> Option<&'a String> {
         trace.topics.iter().find(|topic| self.is_new(topic))
     }
 
-    pub fn is_new(&self, topic: &str) -> bool {
+    pub(crate) fn is_new(&self, topic: &str) -> bool {
         !self.topics_with_ids.contains(topic) && !is_working_topic(topic)
     }
 }

@@ -31,7 +31,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 const PYTHON: [&str; 2] = ["PYTHONUNBUFFERED", "PYTHONFAULTHANDLER"];
 
 /// What all runs of a test share.
-pub struct Bench<'a> {
+pub(crate) struct Bench<'a> {
     pub test: &'a Test,
     pub keeper: &'a dyn Keeper,
     pub interrupted: &'a AtomicBool,
@@ -41,7 +41,7 @@ pub struct Bench<'a> {
     pub others: Others,
 }
 
-pub struct Trial {
+pub(crate) struct Trial {
     pub ended: Ended,
     pub ids: Ids,
     pub record: Record,
@@ -76,13 +76,13 @@ impl Printer for Quiet {
 }
 
 /// Each run has other ids, so that rows of an earlier one can't hide a loss.
-pub fn new_ids() -> Result<Ids, Error> {
+pub(crate) fn new_ids() -> Result<Ids, Error> {
     Ok(Ids::from_seed(getrandom::u32().map_err(|error| format!("can't make ids: {error}"))?))
 }
 
 impl Bench<'_> {
     /// `name` is that of the run's folder.
-    pub fn run(&self, name: &str, purpose: Purpose, ids: Ids) -> Result<Trial, Error> {
+    pub(crate) fn run(&self, name: &str, purpose: Purpose, ids: Ids) -> Result<Trial, Error> {
         let (test, folder) = (self.test, tempfile::tempdir()?);
         let (log_file, log) = self.keeper.create(name, "program.log")?;
         let mut program = crate::command(&test.command[0]);
@@ -177,7 +177,7 @@ impl Bench<'_> {
     }
 
     /// Writes a file into a run's folder.
-    pub fn keep(
+    pub(crate) fn keep(
         &self,
         (run, file): (&str, &str),
         write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
@@ -189,7 +189,7 @@ impl Bench<'_> {
     }
 
     /// The scenario as it ran, for people to edit. The journal has every line that was added.
-    pub fn script(&self, scenario: Scenario, trial: &Trial) -> Option<String> {
+    pub(crate) fn script(&self, scenario: Scenario, trial: &Trial) -> Option<String> {
         let (start, faults) = trial.record.faults.as_ref()?;
         let title =
             format!("{}: {}", scenario.name(), scenario.title(texts(self.test.lang).service));
@@ -201,7 +201,7 @@ impl Bench<'_> {
 
 impl Trial {
     /// What is known of the brokers' other clients after this run.
-    pub fn others(&self) -> Others {
+    pub(crate) fn others(&self) -> Others {
         let reached = self.absent.iter().flat_map(|trace| &trace.topics);
         let presence = self.ended.driver.presence.as_ref();
         let heard = presence.filter(|_| self.record.first_absent.is_some());
@@ -211,17 +211,17 @@ impl Trial {
         }
     }
 
-    pub fn blockage(&self) -> Option<Blockage> {
+    pub(crate) fn blockage(&self) -> Option<Blockage> {
         Blockage::find(&self.survey, &self.ended.driver, self.record.first_later)
     }
 
     /// The program's writes that the brokers have acknowledged and lost.
-    pub fn losses(&self) -> impl Iterator<Item = &ProgramRecordsReport> {
+    pub(crate) fn losses(&self) -> impl Iterator<Item = &ProgramRecordsReport> {
         let records = self.ended.report.records.iter();
         records.filter(|it| it.fate == Fate::Lost && !self.other_topics.contains(&it.topic))
     }
 
-    pub fn lost(&self) -> u64 {
+    pub(crate) fn lost(&self) -> u64 {
         self.losses().map(|run| run.count).sum()
     }
 }

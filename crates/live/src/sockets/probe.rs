@@ -14,7 +14,7 @@ const MUST_CONNECT: bool = !cfg!(target_os = "linux");
 const PATIENCE: Duration = Duration::from_millis(200);
 
 /// Call it before binding the port on IPv4. Port 0 is any.
-pub fn refuse_if_taken(port: u16) -> Result<(), Error> {
+pub(crate) fn refuse_if_taken(port: u16) -> Result<(), Error> {
     if MUST_CONNECT && port != 0 && answers((Ipv4Addr::LOCALHOST, port).into()) {
         let message = format!("can't use port {port}: another program listens there");
         return Err(Error::new(message, "choose another port, or leave out --port"));
@@ -23,7 +23,7 @@ pub fn refuse_if_taken(port: u16) -> Result<(), Error> {
 }
 
 /// `localhost` also stands for this address.
-pub fn is_taken_on_ipv6(port: u16) -> bool {
+pub(crate) fn is_taken_on_ipv6(port: u16) -> bool {
     let address = SocketAddr::from((Ipv6Addr::LOCALHOST, port));
     MUST_CONNECT && answers(address)
         || TcpListener::bind(address).is_err_and(|error| error.kind() == ErrorKind::AddrInUse)

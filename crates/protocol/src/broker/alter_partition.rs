@@ -36,7 +36,11 @@ pub(super) struct AlterPartitionManager {
 }
 
 impl AlterPartitionManager {
-    pub fn new(broker: NodeId, controller: NodeId, incarnation: u32) -> AlterPartitionManager {
+    pub(crate) fn new(
+        broker: NodeId,
+        controller: NodeId,
+        incarnation: u32,
+    ) -> AlterPartitionManager {
         let connection = Connection::first(broker, controller, Channel::Forwarding, incarnation);
         AlterPartitionManager {
             requester: Requester::new(connection),
@@ -49,7 +53,7 @@ impl AlterPartitionManager {
     }
 
     /// ZooKeeper mode: the controller is in another broker now.
-    pub fn turn_to(&mut self, controller: NodeId, out: &mut Outbox) {
+    pub(crate) fn turn_to(&mut self, controller: NodeId, out: &mut Outbox) {
         if self.requester.connection.server != controller {
             self.requester.turn_to(controller, out);
             self.unsend();

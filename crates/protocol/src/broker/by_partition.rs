@@ -23,12 +23,12 @@ impl<T> Default for ByPartition<T> {
 
 impl<T: Clone> ByPartition<T> {
     #[inline]
-    pub fn get(&self, id: PartitionId) -> Option<&T> {
+    pub(crate) fn get(&self, id: PartitionId) -> Option<&T> {
         Some(&self.items.get(self.place(id)?)?.1)
     }
 
     #[inline]
-    pub fn get_mut(&mut self, id: PartitionId) -> Option<&mut T> {
+    pub(crate) fn get_mut(&mut self, id: PartitionId) -> Option<&mut T> {
         let at = self.place(id)?;
         let item = &mut self.items.get_mut(at)?.1;
         if Rc::get_mut(item).is_none() {
@@ -38,14 +38,14 @@ impl<T: Clone> ByPartition<T> {
         Rc::get_mut(item)
     }
 
-    pub fn insert(&mut self, id: PartitionId, item: T) {
+    pub(crate) fn insert(&mut self, id: PartitionId, item: T) {
         self.remove(id);
         let at = self.items.partition_point(|(own, _)| *own < id);
         self.items.insert(at, (id, Rc::new(item)));
         self.renumber(at);
     }
 
-    pub fn remove(&mut self, id: PartitionId) -> Option<T> {
+    pub(crate) fn remove(&mut self, id: PartitionId) -> Option<T> {
         let at = self.place(id).filter(|at| *at < self.items.len())?;
         let (_, item) = self.items.remove(at);
         self.places[usize::from(id.0)] = NOWHERE;
@@ -53,25 +53,25 @@ impl<T: Clone> ByPartition<T> {
         Some(Rc::unwrap_or_clone(item))
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &T> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &T> {
         self.items.iter().map(|(_, item)| &**item)
     }
 
-    pub fn entries(&self) -> impl Iterator<Item = (PartitionId, &T)> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (PartitionId, &T)> {
         self.items.iter().map(|(id, item)| (*id, &**item))
     }
 
     /// All items. Change one with [`Rc::make_mut`].
-    pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Rc<T>> {
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Rc<T>> {
         self.entries_mut().map(|(_, item)| item)
     }
 
-    pub fn entries_mut(&mut self) -> impl Iterator<Item = (PartitionId, &mut Rc<T>)> {
+    pub(crate) fn entries_mut(&mut self) -> impl Iterator<Item = (PartitionId, &mut Rc<T>)> {
         self.items.iter_mut().map(|(id, item)| (*id, item))
     }
 
     /// Replaces each item by the result of `change`.
-    pub fn map<U>(self, mut change: impl FnMut(PartitionId, T) -> U) -> ByPartition<U> {
+    pub(crate) fn map<U>(self, mut change: impl FnMut(PartitionId, T) -> U) -> ByPartition<U> {
         let items = self.items.into_iter();
         let items = items.map(|(id, item)| (id, Rc::new(change(id, Rc::unwrap_or_clone(item)))));
         ByPartition { items: items.collect(), places: self.places }

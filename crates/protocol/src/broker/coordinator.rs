@@ -32,16 +32,16 @@ pub(super) struct Shard<S> {
 }
 
 impl<S> Coordinator<S> {
-    pub fn new(partitions: Range<u16>) -> Coordinator<S> {
+    pub(crate) fn new(partitions: Range<u16>) -> Coordinator<S> {
         Coordinator { partitions, shards: Vec::new() }
     }
 
-    pub fn is_about(&self, id: PartitionId) -> bool {
+    pub(crate) fn is_about(&self, id: PartitionId) -> bool {
         self.partitions.contains(&id.0)
     }
 
     /// Takes a shard out to work on it. Meanwhile its own appends don't call back into it.
-    pub fn take(&mut self, id: PartitionId) -> Option<Shard<S>> {
+    pub(crate) fn take(&mut self, id: PartitionId) -> Option<Shard<S>> {
         let index = self.shards.iter().position(|shard| shard.partition == id)?;
         Some(self.shards.swap_remove(index))
     }
@@ -49,12 +49,12 @@ impl<S> Coordinator<S> {
 
 impl<S> Shard<S> {
     /// A shard whose `state` is being read from `log`.
-    pub fn loading(partition: PartitionId, log: &Records, state: S, now: Time) -> Shard<S> {
+    pub(crate) fn loading(partition: PartitionId, log: &Records, state: S, now: Time) -> Shard<S> {
         let loaded_at = if log.contents.is_empty() { now } else { now + LOAD_TIME };
         Shard { partition, loaded_at, state }
     }
 
-    pub fn check_loaded(&self, now: Time) -> Result<(), ErrorCode> {
+    pub(crate) fn check_loaded(&self, now: Time) -> Result<(), ErrorCode> {
         if now < self.loaded_at { Err(ErrorCode::CoordinatorLoadInProgress) } else { Ok(()) }
     }
 }

@@ -18,17 +18,22 @@ pub(super) struct Room {
 }
 
 impl Room {
-    pub fn of(request: &FetchRequest) -> Room {
+    pub(crate) fn of(request: &FetchRequest) -> Room {
         Room { bytes: request.max_bytes.into(), is_first: true }
     }
 
     /// Whether a partition may give these records. A log reads one batch in any case.
-    pub fn admits(self, fetch: &FetchPartition, answer: &FetchPartitionResponse) -> bool {
+    pub(crate) fn admits(self, fetch: &FetchPartition, answer: &FetchPartitionResponse) -> bool {
         self.is_first || size(answer) <= self.bytes.min(fetch.max_bytes.into())
     }
 
     /// A partition with more records before `end` fills its limit with the start of the next batch.
-    pub fn take(&mut self, fetch: &FetchPartition, answer: &FetchPartitionResponse, end: Offset) {
+    pub(crate) fn take(
+        &mut self,
+        fetch: &FetchPartition,
+        answer: &FetchPartitionResponse,
+        end: Offset,
+    ) {
         if let Some(last) = answer.records.last() {
             let filled = if last.next_offset() < end { fetch.max_bytes.into() } else { 0 };
             let bytes = self.bytes.saturating_sub(size(answer).max(filled));
@@ -49,7 +54,12 @@ impl Turns {
 
     /// Notes a response that is sent. `is_short` says that a partition had no room in it.
     #[inline]
-    pub fn note(&mut self, to: Connection, answers: &[FetchPartitionResponse], is_short: bool) {
+    pub(crate) fn note(
+        &mut self,
+        to: Connection,
+        answers: &[FetchPartitionResponse],
+        is_short: bool,
+    ) {
         let mut given = answers.iter().filter(|it| !it.records.is_empty()).map(|it| it.partition);
         if !is_short && self.0.is_empty() {
             return;

@@ -68,14 +68,14 @@ impl Handlers {
 
     /// Whether the ISR of a partition cannot change now, since its leader writes. If so, the check
     /// for slow followers continues after the write.
-    pub fn holds_up_isr_tick(&mut self, partition: PartitionId, now: Time) -> bool {
+    pub(crate) fn holds_up_isr_tick(&mut self, partition: PartitionId, now: Time) -> bool {
         let is_held = self.free_from(partition, now) > now;
         self.isr_tick_waits |= is_held;
         is_held
     }
 
     /// Requests and responses that wait for a thread, or that a thread works on.
-    pub fn jobs(&self) -> impl Iterator<Item = &Envelope> {
+    pub(crate) fn jobs(&self) -> impl Iterator<Item = &Envelope> {
         self.queue.iter().chain(&self.busy).map(|job| &job.envelope)
     }
 

@@ -72,16 +72,16 @@ impl std::ops::Deref for Hosted {
 }
 
 impl Hosted {
-    pub fn new(partitions: ByPartition<Partition>) -> Hosted {
+    pub(crate) fn new(partitions: ByPartition<Partition>) -> Hosted {
         Hosted { partitions, sessions: Vec::new(), idle: Vec::new(), watchers: Vec::new() }
     }
 
-    pub fn into_partitions(self) -> ByPartition<Partition> {
+    pub(crate) fn into_partitions(self) -> ByPartition<Partition> {
         self.partitions
     }
 
     #[inline]
-    pub fn get_mut(&mut self, id: PartitionId) -> Option<&mut Partition> {
+    pub(crate) fn get_mut(&mut self, id: PartitionId) -> Option<&mut Partition> {
         self.activate(id);
         self.partitions.get_mut(id)
     }
@@ -89,26 +89,26 @@ impl Hosted {
     /// For counting a follower's fetch, which other fetchers don't see. If the high watermark
     /// rises, call [`Hosted::activate`].
     #[inline]
-    pub fn get_for_fetch(&mut self, id: PartitionId) -> Option<&mut Partition> {
+    pub(crate) fn get_for_fetch(&mut self, id: PartitionId) -> Option<&mut Partition> {
         self.partitions.get_mut(id)
     }
 
     /// For changes that no fetcher sees, such as settings and checkpoints.
-    pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Rc<Partition>> {
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Rc<Partition>> {
         self.partitions.iter_mut()
     }
 
-    pub fn insert(&mut self, id: PartitionId, partition: Partition) {
+    pub(crate) fn insert(&mut self, id: PartitionId, partition: Partition) {
         self.partitions.insert(id, partition);
     }
 
-    pub fn remove(&mut self, id: PartitionId) -> Option<Partition> {
+    pub(crate) fn remove(&mut self, id: PartitionId) -> Option<Partition> {
         self.activate(id);
         self.partitions.remove(id)
     }
 
     /// The leader's view of its followers, with the times of their latest fetches.
-    pub fn remotes(&self, partition: &Partition) -> Vec<RemoteReplica> {
+    pub(crate) fn remotes(&self, partition: &Partition) -> Vec<RemoteReplica> {
         let mut remotes = partition.leading.as_ref().map_or(Vec::new(), |own| own.remotes.clone());
         for idle in self.idle.get(usize::from(partition.id.0)).into_iter().flatten() {
             self.sessions[usize::from(idle.session.0)].credit(idle, &mut remotes);
@@ -118,7 +118,7 @@ impl Hosted {
 
     /// Makes a partition active in every session.
     #[inline]
-    pub fn activate(&mut self, id: PartitionId) {
+    pub(crate) fn activate(&mut self, id: PartitionId) {
         if self.watchers(id) != 0 {
             self.activate_in(None, id);
         }
@@ -129,7 +129,7 @@ impl Hosted {
     }
 
     /// False only if the session doesn't have the partition.
-    pub fn may_watch(&self, session: SessionId, id: PartitionId) -> bool {
+    pub(crate) fn may_watch(&self, session: SessionId, id: PartitionId) -> bool {
         self.watchers(id) & session.bit() != 0
     }
 
@@ -149,13 +149,13 @@ impl Hosted {
 
     /// The session of a fetcher, whichever of its connections has opened it.
     #[inline]
-    pub fn session_of(&self, connection: &Connection) -> Option<SessionId> {
+    pub(crate) fn session_of(&self, connection: &Connection) -> Option<SessionId> {
         let index = self.sessions.iter().position(|own| own.connection.is_like(connection))?;
         Some(SessionId(index as u16))
     }
 
     /// Opens a session in which every partition is active, or starts an `earlier` one anew.
-    pub fn open_session(
+    pub(crate) fn open_session(
         &mut self,
         earlier: Option<SessionId>,
         connection: Connection,
@@ -180,7 +180,7 @@ impl Hosted {
     }
 
     /// Takes the next fetch of a session. False if its sender or its list of partitions differs.
-    pub fn continue_session(
+    pub(crate) fn continue_session(
         &mut self,
         id: SessionId,
         connection: Connection,
@@ -213,23 +213,23 @@ impl Hosted {
         true
     }
 
-    pub fn whole_request(&self, id: SessionId) -> &FetchRequest {
+    pub(crate) fn whole_request(&self, id: SessionId) -> &FetchRequest {
         &self.sessions[usize::from(id.0)].request
     }
 
-    pub fn active(&self, id: SessionId) -> impl ExactSizeIterator<Item = FetchPartition> {
+    pub(crate) fn active(&self, id: SessionId) -> impl ExactSizeIterator<Item = FetchPartition> {
         let session = &self.sessions[usize::from(id.0)];
         session.active.iter().map(|index| session.request.partitions[usize::from(*index)])
     }
 
     /// Whether the last partition of a session's request is idle.
-    pub fn ends_idle(&self, id: SessionId) -> bool {
+    pub(crate) fn ends_idle(&self, id: SessionId) -> bool {
         let Session { request, active, .. } = &self.sessions[usize::from(id.0)];
         active.last().map_or(0, |index| usize::from(*index) + 1) < request.partitions.len()
     }
 
     /// After a response, the partitions that have nothing more to report become idle.
-    pub fn answered(&mut self, id: SessionId, answers: &[FetchPartitionResponse]) {
+    pub(crate) fn answered(&mut self, id: SessionId, answers: &[FetchPartitionResponse]) {
         let Session { request, active, fetches, .. } = &mut self.sessions[usize::from(id.0)];
         let mut answers = answers.iter().peekable();
         active.retain(|&index| {

@@ -28,7 +28,7 @@ const SHUTDOWN_LIMIT: Micros = Micros::from_secs(300);
 
 /// Where a broker's process stands (class `BrokerState`).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum BrokerState {
+pub(crate) enum BrokerState {
     /// Not registered yet, or not caught up with its own registration.
     Starting,
     /// Caught up; loading logs or waiting to be unfenced.
@@ -75,7 +75,7 @@ struct DirectoryFailures {
 }
 
 impl Lifecycle {
-    pub fn new(broker: NodeId, controller: NodeId, incarnation: u32) -> Lifecycle {
+    pub(crate) fn new(broker: NodeId, controller: NodeId, incarnation: u32) -> Lifecycle {
         let connection = Connection::first(broker, controller, Channel::Lifecycle, incarnation);
         Lifecycle {
             requester: Requester::new(connection),
@@ -95,7 +95,7 @@ impl Lifecycle {
     }
 
     /// Whether this broker is stopping in order.
-    pub fn is_shutting_down(&self) -> bool {
+    pub(crate) fn is_shutting_down(&self) -> bool {
         self.state >= BrokerState::PendingControlledShutdown
     }
 }

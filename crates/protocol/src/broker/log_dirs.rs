@@ -34,7 +34,7 @@ pub(super) struct LogDir {
 }
 
 impl LogDir {
-    pub fn new(id: u32) -> LogDir {
+    pub(crate) fn new(id: u32) -> LogDir {
         LogDir {
             id,
             state: State::Online,
@@ -45,29 +45,29 @@ impl LogDir {
     }
 
     /// Whether its disk still has its data.
-    pub fn works(&self) -> bool {
+    pub(crate) fn works(&self) -> bool {
         matches!(self.state, State::Online | State::Full)
     }
 
-    pub fn takes_writes(&self) -> bool {
+    pub(crate) fn takes_writes(&self) -> bool {
         self.state == State::Online && !self.space.is_full()
     }
 
     /// Whether it takes writes, and its logs need no recovery.
-    pub fn is_in_order(&self) -> bool {
+    pub(crate) fn is_in_order(&self) -> bool {
         self.takes_writes() && self.closure != Closure::Interrupted
     }
 
-    pub fn is_online(&self) -> bool {
+    pub(crate) fn is_online(&self) -> bool {
         matches!(self.state, State::Online | State::Failing)
     }
 
-    pub fn fail(&mut self) {
+    pub(crate) fn fail(&mut self) {
         self.state = if self.is_online() { State::Failing } else { State::Offline };
     }
 
     /// The process has ended: what has failed is known by the next one, or was replaced.
-    pub fn settle(&mut self) {
+    pub(crate) fn settle(&mut self) {
         if let Some(id) = self.replacement {
             *self = LogDir::new(id);
         } else {
@@ -111,7 +111,7 @@ impl Broker {
     }
 
     /// Whether a replica is out of reach because its directory has failed.
-    pub fn is_offline(&self, id: PartitionId) -> bool {
+    pub(crate) fn is_offline(&self, id: PartitionId) -> bool {
         self.offline.contains(&id)
     }
 

@@ -21,7 +21,7 @@ pub(super) struct Unmarked {
 }
 
 impl Unmarked {
-    pub fn new(partition: PartitionId) -> Unmarked {
+    pub(crate) fn new(partition: PartitionId) -> Unmarked {
         Unmarked { partition, not_before: Time::ZERO }
     }
 }

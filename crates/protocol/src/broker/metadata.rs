@@ -26,7 +26,7 @@ pub(super) struct Observer {
 }
 
 impl Observer {
-    pub fn new(broker: NodeId, controller: NodeId, incarnation: u32) -> Observer {
+    pub(crate) fn new(broker: NodeId, controller: NodeId, incarnation: u32) -> Observer {
         let connection = Connection::first(broker, controller, Channel::MetadataLog, incarnation);
         Observer {
             requester: Requester::new(connection),

@@ -17,7 +17,7 @@ pub(super) struct Peers<J> {
 }
 
 impl<J> Peers<J> {
-    pub fn new(own: NodeId, incarnation: u32, thread: u16) -> Peers<J> {
+    pub(crate) fn new(own: NodeId, incarnation: u32, thread: u16) -> Peers<J> {
         let first = Connection::first(own, own, Channel::Transaction, incarnation);
         Peers { first: Connection { thread, ..first }, all: Vec::new() }
     }
@@ -26,11 +26,11 @@ impl<J> Peers<J> {
         self.all.iter().position(|(requester, _)| requester.connection.server == to)
     }
 
-    pub fn is_ready(&self, to: NodeId, now: Time) -> bool {
+    pub(crate) fn is_ready(&self, to: NodeId, now: Time) -> bool {
         self.index(to).is_none_or(|index| self.all[index].0.is_ready(now))
     }
 
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         (to, timeout): (NodeId, Micros),
         message: Message,
@@ -45,37 +45,37 @@ impl<J> Peers<J> {
         self.all[index].1 = Some(job);
     }
 
-    pub fn answered(&mut self, envelope: &Envelope) -> Option<J> {
+    pub(crate) fn answered(&mut self, envelope: &Envelope) -> Option<J> {
         self.all
             .iter_mut()
             .find_map(|(requester, job)| job.take_if(|_| requester.answered_by(envelope)))
     }
 
-    pub fn lost(&mut self, connection: Connection, now: Time) -> Option<J> {
+    pub(crate) fn lost(&mut self, connection: Connection, now: Time) -> Option<J> {
         let (requester, job) = self.all.iter_mut().find(|it| it.0.connection == connection)?;
         requester.disconnected(now, RECONNECT_BACKOFF);
         job.take()
     }
 
     /// Gives up one request whose response is overdue.
-    pub fn overdue(&mut self, out: &mut Outbox) -> Option<J> {
+    pub(crate) fn overdue(&mut self, out: &mut Outbox) -> Option<J> {
         self.all.iter_mut().find_map(|(requester, job)| {
             job.take_if(|_| requester.give_up_if_overdue(RECONNECT_BACKOFF, out))
         })
     }
 
-    pub fn times(&self) -> impl Iterator<Item = Time> {
+    pub(crate) fn times(&self) -> impl Iterator<Item = Time> {
         self.all.iter().map(|(requester, _)| requester.next_timeout())
     }
 
-    pub fn wait(&self, to: NodeId, timeout: Micros) -> Option<Wait> {
+    pub(crate) fn wait(&self, to: NodeId, timeout: Micros) -> Option<Wait> {
         let (requester, _) =
             self.all.iter().find(|(requester, _)| requester.connection.server == to)?;
         Some(requester.wait(Some(timeout)))
     }
 
     /// The broker that has such a job.
-    pub fn busy_with(&self, is_it: impl Fn(&J) -> bool) -> Option<NodeId> {
+    pub(crate) fn busy_with(&self, is_it: impl Fn(&J) -> bool) -> Option<NodeId> {
         let (requester, _) = self.all.iter().find(|(_, job)| job.as_ref().is_some_and(&is_it))?;
         Some(requester.connection.server)
     }

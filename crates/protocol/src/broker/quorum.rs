@@ -24,7 +24,7 @@ pub(super) struct Quorum {
 impl Quorum {
     /// Lets a requester that has nothing under way talk to the active controller. As long as none
     /// is known, it waits.
-    pub fn aim(&self, requester: &mut Requester, out: &mut Outbox) {
+    pub(crate) fn aim(&self, requester: &mut Requester, out: &mut Outbox) {
         match self.leader {
             Some(leader) => aim(requester, leader, out),
             None if requester.in_flight => {}
@@ -33,7 +33,7 @@ impl Quorum {
     }
 
     /// Chooses the controller to read the metadata log from next.
-    pub fn aim_observer(&mut self, requester: &mut Requester, out: &mut Outbox) {
+    pub(crate) fn aim_observer(&mut self, requester: &mut Requester, out: &mut Outbox) {
         let source = match self.leader {
             Some(leader) if !self.asks_anybody => leader,
             _ => self.voters[self.random.index(self.voters.len())],

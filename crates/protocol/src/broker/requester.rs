@@ -19,7 +19,7 @@ pub(crate) struct Requester {
 }
 
 impl Requester {
-    pub fn new(connection: Connection) -> Requester {
+    pub(crate) fn new(connection: Connection) -> Requester {
         Requester {
             connection,
             correlation: 0,
@@ -31,38 +31,43 @@ impl Requester {
     }
 
     /// Talks to another server from now on; what was under way is not answered any more.
-    pub fn turn_to(&mut self, server: NodeId, out: &mut Outbox) {
+    pub(crate) fn turn_to(&mut self, server: NodeId, out: &mut Outbox) {
         out.close(self.connection);
         self.connection.server = server;
         self.reopen();
     }
 
     /// The next request opens another connection; the one under way is not answered any more.
-    pub fn reopen(&mut self) {
+    pub(crate) fn reopen(&mut self) {
         self.connection.generation += 1;
         self.in_flight = false;
     }
 
-    pub fn is_ready(&self, now: Time) -> bool {
+    pub(crate) fn is_ready(&self, now: Time) -> bool {
         !self.in_flight && self.not_before <= now
     }
 
-    pub fn is_overdue(&self, now: Time) -> bool {
+    pub(crate) fn is_overdue(&self, now: Time) -> bool {
         self.in_flight && self.deadline <= now
     }
 
     /// When an answer is overdue, or else when sending is allowed again.
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         if self.in_flight { self.deadline } else { self.not_before }
     }
 
-    pub fn send(&mut self, timeout: Micros, message: impl Into<Message>, out: &mut Outbox) {
+    pub(crate) fn send(&mut self, timeout: Micros, message: impl Into<Message>, out: &mut Outbox) {
         let now = out.now();
         out.send(self.request(now, timeout, message));
     }
 
     /// A request to be sent now.
-    pub fn request(&mut self, now: Time, timeout: Micros, message: impl Into<Message>) -> Envelope {
+    pub(crate) fn request(
+        &mut self,
+        now: Time,
+        timeout: Micros,
+        message: impl Into<Message>,
+    ) -> Envelope {
         assert!(!self.in_flight, "one request at a time");
         self.correlation = self.correlation.wrapping_add(1);
         self.in_flight = true;
@@ -71,14 +76,14 @@ impl Requester {
     }
 
     /// Whether `envelope` answers the request under way.
-    pub fn awaits(&self, envelope: &Envelope) -> bool {
+    pub(crate) fn awaits(&self, envelope: &Envelope) -> bool {
         self.in_flight
             && envelope.connection == self.connection
             && envelope.correlation == self.correlation
     }
 
     /// As [`Requester::awaits`]; then there is no request under way any more.
-    pub fn answered_by(&mut self, envelope: &Envelope) -> bool {
+    pub(crate) fn answered_by(&mut self, envelope: &Envelope) -> bool {
         let ours = self.awaits(envelope);
         if ours {
             self.in_flight = false;
@@ -88,19 +93,19 @@ impl Requester {
     }
 
     /// The connection is gone; the next request opens another, not before `backoff` has passed.
-    pub fn disconnected(&mut self, now: Time, backoff: Micros) {
+    pub(crate) fn disconnected(&mut self, now: Time, backoff: Micros) {
         self.reopen();
         self.failures += 1;
         self.not_before = now + backoff;
     }
 
     /// Postpones the timeout: the response has arrived, and a thread works on it until `time`.
-    pub fn wait_until(&mut self, time: Time) {
+    pub(crate) fn wait_until(&mut self, time: Time) {
         self.deadline = self.deadline.max(time + Micros(1));
     }
 
     /// Closes the connection if the answer is overdue. Returns whether it was.
-    pub fn give_up_if_overdue(&mut self, backoff: Micros, out: &mut Outbox) -> bool {
+    pub(crate) fn give_up_if_overdue(&mut self, backoff: Micros, out: &mut Outbox) -> bool {
         let overdue = self.is_overdue(out.now());
         if overdue {
             out.close(self.connection);
@@ -110,7 +115,7 @@ impl Requester {
     }
 
     /// The request in flight, or else the pause. `timeout` is the node's `request.timeout.ms`.
-    pub fn wait(&self, timeout: Option<Micros>) -> Wait {
+    pub(crate) fn wait(&self, timeout: Option<Micros>) -> Wait {
         let timeout =
             timeout.map(|length| Timeout::until("request.timeout.ms", length, self.deadline));
         match self.in_flight {

@@ -58,16 +58,16 @@ impl Server {
     }
 
     /// The connection was closed: what waits in it is never read.
-    pub fn forget(&mut self, connection: Connection) {
+    pub(crate) fn forget(&mut self, connection: Connection) {
         self.connections.retain(|accepted| accepted.connection != connection);
     }
 
     /// Requests that wait behind another one on their connection.
-    pub fn waiting(&self) -> impl Iterator<Item = &Envelope> {
+    pub(crate) fn waiting(&self) -> impl Iterator<Item = &Envelope> {
         self.connections.iter().flat_map(|accepted| &accepted.waiting)
     }
 
-    pub fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         self.connections.clear();
     }
 

@@ -40,7 +40,7 @@ struct DeletedFile {
 
 impl DeletedFiles {
     /// Notes the segments that a partition had `before`, and no longer has.
-    pub fn note(&mut self, partition: &Partition, before: &Segments, now: Time) {
+    pub(crate) fn note(&mut self, partition: &Partition, before: &Segments, now: Time) {
         let bytes = before.bytes_not_in(&partition.log.segments);
         if bytes > 0 {
             self.0.push(DeletedFile {

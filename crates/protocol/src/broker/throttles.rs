@@ -100,7 +100,7 @@ impl Quota {
     }
 
     /// Decides whether a replica that is out of sync gets nothing now.
-    pub fn holds_back(
+    pub(crate) fn holds_back(
         &mut self,
         known: &BrokerInfo,
         replica: (PartitionId, NodeId),

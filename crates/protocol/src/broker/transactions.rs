@@ -79,7 +79,7 @@ impl Entry {
 }
 
 impl Ids {
-    pub fn entry(&mut self, id: TransactionalId) -> Option<&mut Entry> {
+    pub(crate) fn entry(&mut self, id: TransactionalId) -> Option<&mut Entry> {
         self.entries.iter_mut().find(|entry| entry.stored.id == id)
     }
 }

@@ -43,24 +43,24 @@ struct Parked {
 }
 
 impl Verifier {
-    pub fn new(peers: Peers<RequestId>) -> Verifier {
+    pub(crate) fn new(peers: Peers<RequestId>) -> Verifier {
         Verifier { peers, parked: Vec::new(), lowest: Vec::new() }
     }
 
-    pub fn is_busy(&self) -> bool {
+    pub(crate) fn is_busy(&self) -> bool {
         !self.parked.is_empty()
     }
 
-    pub fn times(&self) -> impl Iterator<Item = Time> {
+    pub(crate) fn times(&self) -> impl Iterator<Item = Time> {
         self.parked.iter().map(|it| it.not_before).chain(self.peers.times())
     }
 
-    pub fn waiting(&self) -> impl Iterator<Item = &Envelope> {
+    pub(crate) fn waiting(&self) -> impl Iterator<Item = &Envelope> {
         self.parked.iter().map(|it| &it.envelope)
     }
 
     /// A marker overtakes the writes that wait: what the coordinator says of them is out of date.
-    pub fn note_marker(&mut self, partition: PartitionId, producer: ProducerId) {
+    pub(crate) fn note_marker(&mut self, partition: PartitionId, producer: ProducerId) {
         let parked =
             self.parked.iter_mut().filter(|it| it.producer.id == producer && !it.key.bumps_epoch);
         for own in parked.flat_map(|it| &mut it.partitions).filter(|it| it.0 == partition) {

@@ -9,18 +9,18 @@ use crate::wait::Timeout;
 /// Twice as long each time, up to 20 % more or less by chance, never more than `max`. Constant and
 /// without jitter if `max` leaves no room to grow.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct ExponentialBackoff {
+pub(crate) struct ExponentialBackoff {
     initial: Micros,
     max: Micros,
 }
 
 impl ExponentialBackoff {
     /// From `initial` after the first failure up to `max`.
-    pub fn new(initial: Micros, max: Micros) -> ExponentialBackoff {
+    pub(crate) fn new(initial: Micros, max: Micros) -> ExponentialBackoff {
         ExponentialBackoff { initial: Micros(initial.0.min(max.0)), max }
     }
 
-    pub fn delay(&self, failures: u32, rng: &mut SplitMix64) -> Micros {
+    pub(crate) fn delay(&self, failures: u32, rng: &mut SplitMix64) -> Micros {
         if self.initial == self.max {
             return self.initial;
         }

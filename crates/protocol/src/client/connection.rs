@@ -50,7 +50,7 @@ pub(super) struct BrokerConnection {
 
 impl BrokerConnection {
     /// `incarnation` counts the processes of the client, so that no name is used twice.
-    pub fn new(broker: NodeId, incarnation: u32) -> BrokerConnection {
+    pub(crate) fn new(broker: NodeId, incarnation: u32) -> BrokerConnection {
         BrokerConnection {
             broker,
             state: State::Disconnected { until: Time::ZERO },
@@ -62,39 +62,39 @@ impl BrokerConnection {
         }
     }
 
-    pub fn name(&self, client: NodeId, thread: u16) -> Connection {
+    pub(crate) fn name(&self, client: NodeId, thread: u16) -> Connection {
         let first = Connection::first(client, self.broker, Channel::Client, 0);
         Connection { generation: self.generation, thread, ..first }
     }
 
     /// Whether `connection` is this one in its present generation.
-    pub fn is(&self, connection: Connection) -> bool {
+    pub(crate) fn is(&self, connection: Connection) -> bool {
         connection.channel == Channel::Client
             && connection.server == self.broker
             && connection.generation == self.generation
             && !matches!(self.state, State::Disconnected { .. })
     }
 
-    pub fn can_connect(&self, now: Time) -> bool {
+    pub(crate) fn can_connect(&self, now: Time) -> bool {
         matches!(self.state, State::Disconnected { until } if until <= now)
     }
 
     /// The handshake is answered: failures are forgotten.
-    pub fn opened(&mut self) {
+    pub(crate) fn opened(&mut self) {
         debug_assert_eq!(self.state, State::Connecting);
         self.state = State::Ready;
         self.failures = 0;
     }
 
     /// Takes the request that `correlation` answers, if it is still awaited.
-    pub fn complete(&mut self, correlation: u32) -> Option<InFlight> {
+    pub(crate) fn complete(&mut self, correlation: u32) -> Option<InFlight> {
         // A broker answers a connection's requests in order (R2.1), so it is the oldest.
         self.in_flight.pop_front_if(|oldest| oldest.correlation == correlation)
     }
 
     /// It was lost or given up at `now`: the next one waits for the reconnect backoff. The
     /// requests in flight stay for the caller to fail.
-    pub fn lost(&mut self, now: Time, backoff: &ExponentialBackoff, rng: &mut SplitMix64) {
+    pub(crate) fn lost(&mut self, now: Time, backoff: &ExponentialBackoff, rng: &mut SplitMix64) {
         let until = now + backoff.delay(self.failures, rng);
         self.failures = self.failures.saturating_add(1);
         self.last_attempt = now;
@@ -102,7 +102,7 @@ impl BrokerConnection {
     }
 
     /// It is closed without a failure and may be opened again from `until` on.
-    pub fn close(&mut self, until: Time) {
+    pub(crate) fn close(&mut self, until: Time) {
         debug_assert!(!matches!(self.state, State::Disconnected { .. }));
         self.state = State::Disconnected { until };
         self.generation += 1;

@@ -18,7 +18,7 @@ impl ErrorCode {
     }
 
     /// Whether it asks for fresh metadata (Kafka's `InvalidMetadataException`; R2.33).
-    pub fn is_invalid_metadata(self) -> bool {
+    pub(crate) fn is_invalid_metadata(self) -> bool {
         matches!(
             self,
             ErrorCode::UnknownTopicOrPartition

@@ -18,7 +18,7 @@ struct Leader {
 ///
 /// Partitions are identified by their index in the list given at construction.
 #[derive(Clone, Debug, Default)]
-pub struct Metadata {
+pub(crate) struct Metadata {
     partitions: Vec<PartitionId>,
     leaders: Vec<Leader>,
     /// Brokers of the last answer; at first, and when none of them can be reached, the bootstrap
@@ -48,7 +48,7 @@ pub struct Metadata {
 
 impl Metadata {
     /// An empty cache that knows only the `bootstrap` brokers, with an update requested.
-    pub fn new(
+    pub(crate) fn new(
         partitions: Vec<PartitionId>,
         bootstrap: Vec<BrokerIndex>,
         refresh_backoff: ExponentialBackoff,
@@ -68,16 +68,16 @@ impl Metadata {
         }
     }
 
-    pub fn leader(&self, partition: usize) -> Option<BrokerIndex> {
+    pub(crate) fn leader(&self, partition: usize) -> Option<BrokerIndex> {
         self.leaders[partition].broker
     }
 
     /// The highest leader epoch seen, -1 if none.
-    pub fn leader_epoch(&self, partition: usize) -> LeaderEpoch {
+    pub(crate) fn leader_epoch(&self, partition: usize) -> LeaderEpoch {
         self.leaders[partition].leader_epoch
     }
 
-    pub fn place_of(&self, partition: PartitionId) -> Option<usize> {
+    pub(crate) fn place_of(&self, partition: PartitionId) -> Option<usize> {
         // A topic's partitions are numbered in a row.
         let first = self.partitions.first()?;
         let guess = usize::from(partition.0.wrapping_sub(first.0));
@@ -89,7 +89,7 @@ impl Metadata {
 
     /// When the next update is due: at once if asked for, else at `metadata.max.age.ms`; but never
     /// before the backoff since the last answer has passed.
-    pub fn due(&self) -> Time {
+    pub(crate) fn due(&self) -> Time {
         let old = self.last_success + self.max_age;
         if self.requested {
             // An update because of age doesn't mean that responses are stale, so it resets the
@@ -101,11 +101,11 @@ impl Metadata {
 
     /// Begins again with the bootstrap brokers. Leaders known stay known; in Kafka they are
     /// forgotten, but nobody can be reached anyway.
-    pub fn rebootstrap(&mut self) {
+    pub(crate) fn rebootstrap(&mut self) {
         self.brokers.clone_from(&self.bootstrap);
     }
 
-    pub fn failed(&mut self, now: Time, rng: &mut SplitMix64) {
+    pub(crate) fn failed(&mut self, now: Time, rng: &mut SplitMix64) {
         self.allowed = now + self.refresh_backoff.delay(self.failures, rng);
         self.failures = self.failures.saturating_add(1);
         self.equivalent = 0;
@@ -114,7 +114,7 @@ impl Metadata {
 
     /// Takes an answer. What it says of a partition is dropped if a newer leader epoch is known
     /// already (KIP-320). `index` maps each broker to its index.
-    pub fn update(
+    pub(crate) fn update(
         &mut self,
         now: Time,
         response: &MetadataResponse,
@@ -162,7 +162,7 @@ impl Metadata {
     }
 
     /// Takes the leader that a broker named in refusing a request, if that is news (KIP-951).
-    pub fn update_leadership(
+    pub(crate) fn update_leadership(
         &mut self,
         partition: usize,
         broker: BrokerIndex,

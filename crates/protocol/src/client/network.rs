@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 
 /// Settings of a [`NetworkClient`], by the names that producers and consumers share.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct NetworkConfig {
+pub(crate) struct NetworkConfig {
     /// `max.in.flight.requests.per.connection`; 100 in a consumer.
     pub max_in_flight: usize,
     pub request_timeout: Micros,
@@ -35,14 +35,14 @@ pub struct NetworkConfig {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LostRequest {
+pub(crate) struct LostRequest {
     pub broker: BrokerIndex,
     pub correlation: u32,
     /// `RequestTimedOut` if its own time had passed, else `NetworkException` (R2.32).
     pub error: ErrorCode,
 }
 
-pub struct Answer<'a> {
+pub(crate) struct Answer<'a> {
     pub broker: BrokerIndex,
     pub correlation: u32,
     pub message: &'a Message,
@@ -58,7 +58,7 @@ pub(super) enum Timer {
 
 /// Connections to brokers and what is in flight on them.
 #[derive(Clone, Debug)]
-pub struct NetworkClient {
+pub(crate) struct NetworkClient {
     pub id: NodeId,
     pub config: NetworkConfig,
     pub(super) connections: Vec<BrokerConnection>,
@@ -77,7 +77,7 @@ pub struct NetworkClient {
 
 impl NetworkClient {
     /// A client that knows the addresses of `bootstrap` and cares about `partitions`.
-    pub fn new(
+    pub(crate) fn new(
         id: NodeId,
         config: NetworkConfig,
         partitions: Vec<PartitionId>,
@@ -112,7 +112,7 @@ impl NetworkClient {
     }
 
     /// Takes a leader hint in a broker's refusal (KIP-951).
-    pub fn take_hint(&mut self, partition: usize, hint: Option<LeaderAndEpoch>) {
+    pub(crate) fn take_hint(&mut self, partition: usize, hint: Option<LeaderAndEpoch>) {
         let hint = hint.filter(|_| self.config.takes_hints);
         if let Some(LeaderAndEpoch { leader: Some(leader), leader_epoch }) = hint {
             let broker = self.index_of(leader);
@@ -120,7 +120,7 @@ impl NetworkClient {
         }
     }
 
-    pub fn index_of(&mut self, broker: NodeId) -> BrokerIndex {
+    pub(crate) fn index_of(&mut self, broker: NodeId) -> BrokerIndex {
         index_of(&mut self.connections, broker, self.incarnation)
     }
 
@@ -130,16 +130,20 @@ impl NetworkClient {
     }
 
     /// Brokers seen so far.
-    pub fn brokers(&self) -> impl ExactSizeIterator<Item = BrokerIndex> + use<> {
+    pub(crate) fn brokers(&self) -> impl ExactSizeIterator<Item = BrokerIndex> + use<> {
         (0..self.connections.len()).map(|at| BrokerIndex(at as u16))
     }
 
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         self.timers.next_timeout()
     }
 
     /// Takes a message. Returns the answer to a request of the owner; handles its own.
-    pub fn receive<'a>(&mut self, envelope: &'a Envelope, out: &mut Outbox) -> Option<Answer<'a>> {
+    pub(crate) fn receive<'a>(
+        &mut self,
+        envelope: &'a Envelope,
+        out: &mut Outbox,
+    ) -> Option<Answer<'a>> {
         let at = self.connections.iter().position(|c| c.is(envelope.connection))?;
         let request = self.connections[at].complete(envelope.correlation)?;
         match (request.purpose, &envelope.message) {
@@ -162,7 +166,7 @@ impl NetworkClient {
     }
 
     /// The other side, or the network, closed `connection`, or it could not be opened.
-    pub fn disconnected(&mut self, connection: Connection, out: &mut Outbox) {
+    pub(crate) fn disconnected(&mut self, connection: Connection, out: &mut Outbox) {
         if let Some(at) = self.connections.iter().position(|c| c.is(connection)) {
             self.insists.take_if(|(broker, _)| broker.position() == at);
             self.drop_connection(at, out);
@@ -170,7 +174,7 @@ impl NetworkClient {
     }
 
     /// Closes connections with an overdue request (R2.32).
-    pub fn expire_requests(&mut self, out: &mut Outbox) {
+    pub(crate) fn expire_requests(&mut self, out: &mut Outbox) {
         if out.now() >= self.timers.get(Timer::Request as usize) {
             self.close_overdue(out);
         }
@@ -223,7 +227,7 @@ impl NetworkClient {
 
     /// Whether a request can be sent to `broker` now; if not, opens the connection if it may.
     /// Metadata that are due go first.
-    pub fn ready(&mut self, broker: BrokerIndex, out: &mut Outbox) -> bool {
+    pub(crate) fn ready(&mut self, broker: BrokerIndex, out: &mut Outbox) -> bool {
         let now = out.now();
         if self.can_send(broker) {
             return self.updating.is_some() || now < self.metadata.due();
@@ -256,18 +260,23 @@ impl NetworkClient {
         self.transmit(broker, ApiVersionsRequest.into(), Purpose::ApiVersions, out);
     }
 
-    pub fn next_correlation(&self, broker: BrokerIndex) -> u32 {
+    pub(crate) fn next_correlation(&self, broker: BrokerIndex) -> u32 {
         self.connections[broker.position()].next_correlation
     }
 
     /// Sends a request to a broker that is ready. Returns its number.
-    pub fn send(&mut self, broker: BrokerIndex, message: Message, out: &mut Outbox) -> u32 {
+    pub(crate) fn send(&mut self, broker: BrokerIndex, message: Message, out: &mut Outbox) -> u32 {
         debug_assert!(self.can_send(broker));
         self.transmit(broker, message, Purpose::Owner, out)
     }
 
     /// Sends a request that will not be answered (acks=0, R2.41).
-    pub fn send_unanswered(&mut self, broker: BrokerIndex, message: Message, out: &mut Outbox) {
+    pub(crate) fn send_unanswered(
+        &mut self,
+        broker: BrokerIndex,
+        message: Message,
+        out: &mut Outbox,
+    ) {
         debug_assert!(self.can_send(broker));
         self.transmit(broker, message, Purpose::Owner, out);
         self.connections[broker.position()].in_flight.pop_back();

@@ -15,7 +15,7 @@ const MAP_SLOTS: u32 = 8;
 
 impl NetworkClient {
     /// Asks for metadata if they are due and somebody can be asked.
-    pub fn maybe_update_metadata(&mut self, out: &mut Outbox) {
+    pub(crate) fn maybe_update_metadata(&mut self, out: &mut Outbox) {
         // While the timer is set, only a request makes the metadata due at another time.
         let is_planned = self.timers.get(Timer::Metadata as usize) != Time::NEVER;
         if !is_planned || self.metadata.requested || out.now() >= self.timers.next_timeout() {

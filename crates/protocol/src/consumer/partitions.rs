@@ -18,15 +18,15 @@ pub(super) struct Partitions {
 
 impl Partitions {
     /// For changes of offsets and buffers, which the index doesn't depend on.
-    pub fn progress_mut(&mut self) -> &mut [Partition] {
+    pub(crate) fn progress_mut(&mut self) -> &mut [Partition] {
         &mut self.all
     }
 
-    pub fn steady(&self, leader: BrokerIndex) -> &[u16] {
+    pub(crate) fn steady(&self, leader: BrokerIndex) -> &[u16] {
         self.steady.get(leader.position()).map_or(&[], Vec::as_slice)
     }
 
-    pub fn update_index(&mut self, now: Time) {
+    pub(crate) fn update_index(&mut self, now: Time) {
         if std::mem::replace(&mut self.is_indexed, true) {
             return;
         }

@@ -61,7 +61,7 @@ pub(super) struct Partition {
 
 impl Partition {
     /// Begins at offset 0, as after `seek`; or `at_latest`, as after `seekToEnd`.
-    pub fn new(id: PartitionId, at_latest: bool) -> Partition {
+    pub(crate) fn new(id: PartitionId, at_latest: bool) -> Partition {
         Partition {
             id,
             position: FetchPosition {
@@ -88,30 +88,35 @@ impl Partition {
     }
 
     /// Forgets all about the partition, which is no longer this member's.
-    pub fn revoke(&mut self) {
+    pub(crate) fn revoke(&mut self) {
         *self = Partition { state: FetchState::Unassigned, ..Partition::new(self.id, false) };
     }
 
     /// The position is about to jump: a commit must not say the old one.
-    pub fn forget_progress(&mut self) {
+    pub(crate) fn forget_progress(&mut self) {
         (self.resumes, self.was_read, self.stored) = (false, false, None);
         self.after_record = None;
     }
 
     /// The position, as a commit would say it.
-    pub fn consumed(&self) -> CommittedOffset {
+    pub(crate) fn consumed(&self) -> CommittedOffset {
         let FetchPosition { offset, offset_epoch: leader_epoch, .. } = self.position;
         CommittedOffset { partition: self.id, offset, leader_epoch }
     }
 
     /// How far the polls have come, as the library counts for a commit (R11.14).
-    pub fn progress(&self, config: &ConsumerConfig) -> Option<CommittedOffset> {
+    pub(crate) fn progress(&self, config: &ConsumerConfig) -> Option<CommittedOffset> {
         if config.commits_past_markers { Some(self.consumed()) } else { self.after_record }
     }
 
     /// Compares the position with the leader that metadata name. A new leader or epoch calls for
     /// validation, unless the position has no epoch or nobody `checks` (R9.6).
-    pub fn follow_leader(&mut self, leader: BrokerIndex, leader_epoch: LeaderEpoch, checks: bool) {
+    pub(crate) fn follow_leader(
+        &mut self,
+        leader: BrokerIndex,
+        leader_epoch: LeaderEpoch,
+        checks: bool,
+    ) {
         let same =
             self.position.leader == Some(leader) && self.position.leader_epoch == leader_epoch;
         match self.state {
@@ -130,7 +135,7 @@ impl Partition {
     }
 
     /// Takes a position that needs no validation.
-    pub fn seek(&mut self, position: FetchPosition) {
+    pub(crate) fn seek(&mut self, position: FetchPosition) {
         debug_assert!(position.offset >= 0);
         self.position = position;
         self.buffer.clear();
@@ -140,7 +145,7 @@ impl Partition {
     }
 
     /// The position is not valid: it is to be set anew.
-    pub fn await_reset(&mut self, timestamp: ListOffsetsTimestamp) {
+    pub(crate) fn await_reset(&mut self, timestamp: ListOffsetsTimestamp) {
         self.state = FetchState::AwaitReset(timestamp);
         self.forget_progress();
         self.buffer.clear();
@@ -149,7 +154,7 @@ impl Partition {
     }
 
     /// The application gets an error, and the partition is no longer read.
-    pub fn fail(&mut self) {
+    pub(crate) fn fail(&mut self) {
         self.state = FetchState::Failed;
         self.forget_progress();
         self.buffer.clear();
@@ -157,7 +162,7 @@ impl Partition {
     }
 
     /// The request of validation or reset was refused: another one in a while.
-    pub fn refused(&mut self, now: Time, backoff: Micros) {
+    pub(crate) fn refused(&mut self, now: Time, backoff: Micros) {
         self.request = None;
         self.retry_at = now + backoff;
     }

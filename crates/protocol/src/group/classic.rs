@@ -76,7 +76,7 @@ impl Group {
     }
 
     /// The assignment couldn't be written, so the members have to join again.
-    pub fn members_not_written(&mut self, effects: &mut Effects) {
+    pub(crate) fn members_not_written(&mut self, effects: &mut Effects) {
         if self.protocol == GroupProtocol::Classic && !self.members.is_empty() {
             self.prepare_rebalance(None, effects);
         }

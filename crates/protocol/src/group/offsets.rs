@@ -12,7 +12,7 @@ use crate::transaction::Decision;
 use crate::types::{PartitionId, ProducerId};
 
 impl Group {
-    pub fn store(&mut self, commit: Commit) {
+    pub(crate) fn store(&mut self, commit: Commit) {
         self.exists = true;
         match self.offsets.binary_search_by_key(&commit.0.partition, |own| own.0.partition) {
             Ok(index) => self.offsets[index] = commit,
@@ -20,13 +20,17 @@ impl Group {
         }
     }
 
-    pub fn hold(&mut self, producer: ProducerId, offsets: &[Commit]) {
+    pub(crate) fn hold(&mut self, producer: ProducerId, offsets: &[Commit]) {
         self.exists = true;
         self.held.extend(offsets.iter().map(|commit| (producer, *commit)));
     }
 
     /// Takes a marker. Returns the offsets that it has committed.
-    pub fn end_transaction(&mut self, producer: ProducerId, decision: Decision) -> Vec<Commit> {
+    pub(crate) fn end_transaction(
+        &mut self,
+        producer: ProducerId,
+        decision: Decision,
+    ) -> Vec<Commit> {
         let own = self.held.extract_if(.., |it| it.0 == producer).map(|it| it.1);
         let committed: Vec<_> = own.filter(|_| decision == Decision::Commit).collect();
         committed.iter().for_each(|commit| self.store(*commit));
@@ -34,13 +38,13 @@ impl Group {
     }
 
     /// Drops the offsets of some partitions, also those in open transactions.
-    pub fn forget(&mut self, is_gone: &dyn Fn(PartitionId) -> bool) {
+    pub(crate) fn forget(&mut self, is_gone: &dyn Fn(PartitionId) -> bool) {
         self.offsets.retain(|(own, _)| !is_gone(own.partition));
         self.held.retain(|(_, (own, _))| !is_gone(own.partition));
     }
 
     /// The answer to OffsetFetch. With KIP-848, a sender that gives an epoch must be up to date.
-    pub fn fetch_offsets(&self, sender: Sender) -> Result<GroupAnswer, ErrorCode> {
+    pub(crate) fn fetch_offsets(&self, sender: Sender) -> Result<GroupAnswer, ErrorCode> {
         if self.protocol == GroupProtocol::Consumer
             && sender.generation >= 0
             && self.members[self.index(sender.id)?].epoch != sender.generation
@@ -53,7 +57,7 @@ impl Group {
 
     /// The committed offsets, unless a `wanted` partition has one in an open transaction (R11.8).
     /// Other such partitions are marked, since the member may get them before the response.
-    pub fn stable_offsets(&self, wanted: &[PartitionId]) -> Result<GroupAnswer, ErrorCode> {
+    pub(crate) fn stable_offsets(&self, wanted: &[PartitionId]) -> Result<GroupAnswer, ErrorCode> {
         let mut offsets = self.offsets.clone();
         for &(_, (held, metadata)) in &self.held {
             if wanted.contains(&held.partition) {
@@ -70,7 +74,7 @@ impl Group {
     ///
     /// # Errors
     /// The partitions may be somebody else's by now.
-    pub fn check_commit(
+    pub(crate) fn check_commit(
         &mut self,
         sender: Sender,
         (offsets, is_plain): (&[Commit], bool),
@@ -105,13 +109,13 @@ impl Group {
     }
 
     /// Whether the whole group can be deleted.
-    pub fn check_deletion(&self) -> Result<(), ErrorCode> {
+    pub(crate) fn check_deletion(&self) -> Result<(), ErrorCode> {
         if self.members.is_empty() { self.check_exists() } else { Err(ErrorCode::NonEmptyGroup) }
     }
 
     /// Splits partitions into those that a member subscribes to, and those whose offsets can be
     /// deleted. A subscription that can't be read counts as one to every topic.
-    pub fn split_by_use(
+    pub(crate) fn split_by_use(
         &self,
         partitions: &[PartitionId],
         image: &MetadataImage,

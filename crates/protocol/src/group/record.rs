@@ -46,7 +46,7 @@ impl Record {
 
 impl Group {
     /// The membership, for the log.
-    pub fn record(&self) -> Record {
+    pub(crate) fn record(&self) -> Record {
         let Group { generation, protocol, protocol_type, .. } = *self;
         let members = self.members.iter().map(Member::stored).collect();
         Record::Members(Membership { generation, protocol, protocol_type, members })

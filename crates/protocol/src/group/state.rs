@@ -85,13 +85,13 @@ pub(crate) struct Group {
 
 impl Group {
     /// The end and the length of the session of a consumer's oldest member.
-    pub fn session_of(&self, consumer: NodeId) -> Option<(Time, Micros)> {
+    pub(crate) fn session_of(&self, consumer: NodeId) -> Option<(Time, Micros)> {
         let own = self.members.iter().find(|it| it.id.consumer == consumer && !it.is_waiting)?;
         Some((own.expires, own.session_timeout))
     }
 
     /// The group with this id, which is added if it is new.
-    pub fn of(groups: &mut Vec<Group>, id: GroupId) -> &mut Group {
+    pub(crate) fn of(groups: &mut Vec<Group>, id: GroupId) -> &mut Group {
         let index = groups.iter().position(|group| group.id == id).unwrap_or_else(|| {
             groups.push(Group { id, ..Group::default() });
             groups.len() - 1
@@ -103,7 +103,7 @@ impl Group {
     ///
     /// # Errors
     /// The sender isn't the member that it thinks it is.
-    pub fn handle(
+    pub(crate) fn handle(
         &mut self,
         sender: Sender,
         call: &MemberCall,
@@ -137,7 +137,7 @@ impl Group {
     }
 
     /// `None` if there is no such group.
-    pub fn describe(&self) -> Option<GroupDescription> {
+    pub(crate) fn describe(&self) -> Option<GroupDescription> {
         let Group { id, protocol, generation, protocol_type, assignor, .. } = *self;
         let is_behind = |it: &Member| it.epoch != generation || !it.has_its_target();
         let state = match (protocol, self.state) {
@@ -226,7 +226,7 @@ impl Group {
         out.emit(Event::RebalanceCompleted { group, generation, members });
     }
 
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         let rebalance = match self.state {
             State::PreparingRebalance { deadline, delay } => {
                 delay.map_or(deadline, |delay| delay.until.min(deadline))
@@ -238,7 +238,7 @@ impl Group {
     }
 
     /// Removes members whose time is up, and ends a rebalance whose time is (R10.11).
-    pub fn expire(&mut self, effects: &mut Effects) {
+    pub(crate) fn expire(&mut self, effects: &mut Effects) {
         let now = effects.out.now();
         self.pending.retain(|(_, expires)| *expires > now);
         while let Some(index) = self.members.iter().position(|it| it.departure().0 <= now) {
@@ -248,12 +248,12 @@ impl Group {
     }
 
     /// Forgets the request that a member waits with. Returns whether it was still unanswered.
-    pub fn withdraw(&mut self, request: RequestId) -> bool {
+    pub(crate) fn withdraw(&mut self, request: RequestId) -> bool {
         self.members.iter_mut().any(|it| it.request.take_if(|own| *own == request).is_some())
     }
 
     /// Refuses the JoinGroup or SyncGroup requests that wait.
-    pub fn refuse_waiting(&mut self, error: ErrorCode, effects: &mut Effects) {
+    pub(crate) fn refuse_waiting(&mut self, error: ErrorCode, effects: &mut Effects) {
         (0..self.members.len()).for_each(|index| self.refuse(index, error, effects));
     }
 
@@ -266,7 +266,7 @@ impl Group {
 
     /// The members that have to act before a partition is read, each with its session and its part
     /// in a rebalance.
-    pub fn waits(
+    pub(crate) fn waits(
         &self,
         coordinator: NodeId,
         partition: PartitionId,

@@ -28,7 +28,7 @@ impl Stride {
 }
 
 impl BatchStarts {
-    pub fn push(&mut self, start: Offset) {
+    pub(crate) fn push(&mut self, start: Offset) {
         match self.0.last_mut() {
             Some(own) if own.last + own.step == start || own.first == own.last => {
                 (own.step, own.last) = (start - own.last, start);
@@ -37,11 +37,11 @@ impl BatchStarts {
         }
     }
 
-    pub fn last(&self) -> Option<Offset> {
+    pub(crate) fn last(&self) -> Option<Offset> {
         self.0.last().map(|own| own.last)
     }
 
-    pub fn truncate(&mut self, to: Offset) {
+    pub(crate) fn truncate(&mut self, to: Offset) {
         self.0.truncate(self.0.count_before(to));
         if let Some(own) = self.0.last_mut() {
             own.last = own.floor(to - 1);
@@ -49,7 +49,7 @@ impl BatchStarts {
     }
 
     /// The start of the batch that has `offset`, and those of all later batches.
-    pub fn since(&self, offset: Offset) -> impl Iterator<Item = Offset> {
+    pub(crate) fn since(&self, offset: Offset) -> impl Iterator<Item = Offset> {
         let strides = self.0.iter_from(self.0.count_before(offset + 1).saturating_sub(1));
         strides.flat_map(move |own| {
             (own.floor(offset.max(own.first))..own.last + 1).step_by(own.step as usize)

@@ -39,7 +39,7 @@ pub(super) struct BatchStore<T> {
 }
 
 impl<T: Entry> BatchStore<T> {
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.blocks() * BLOCK + self.open.len() + usize::from(self.last.is_some())
     }
 
@@ -54,16 +54,16 @@ impl<T: Entry> BatchStore<T> {
         }
     }
 
-    pub fn last(&self) -> Option<&T> {
+    pub(crate) fn last(&self) -> Option<&T> {
         self.last.as_ref()
     }
 
-    pub fn last_mut(&mut self) -> Option<&mut T> {
+    pub(crate) fn last_mut(&mut self) -> Option<&mut T> {
         self.last.as_mut()
     }
 
     #[inline(never)] // most batches only extend the last one
-    pub fn push(&mut self, batch: T) {
+    pub(crate) fn push(&mut self, batch: T) {
         let Some(before) = self.last.replace(batch) else { return };
         if self.open.len() == self.open.capacity() {
             self.open.reserve_exact(BLOCK - self.open.len());
@@ -79,7 +79,7 @@ impl<T: Entry> BatchStore<T> {
         }
     }
 
-    pub fn truncate(&mut self, len: usize) {
+    pub(crate) fn truncate(&mut self, len: usize) {
         if len >= self.len() {
             return;
         }
@@ -99,7 +99,7 @@ impl<T: Entry> BatchStore<T> {
         debug_assert_eq!(self.len(), len);
     }
 
-    pub fn count_before(&self, offset: Offset) -> usize {
+    pub(crate) fn count_before(&self, offset: Offset) -> usize {
         let is_before = |batch: &T| batch.offset() < offset;
         if self.last.as_ref().is_some_and(is_before) {
             return self.len();
@@ -123,11 +123,11 @@ impl<T: Entry> BatchStore<T> {
         last * BLOCK + self.block(last).partition_point(is_before)
     }
 
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         self.iter_from(0)
     }
 
-    pub fn iter_from(&self, place: usize) -> impl DoubleEndedIterator<Item = &T> {
+    pub(crate) fn iter_from(&self, place: usize) -> impl DoubleEndedIterator<Item = &T> {
         (place..self.len()).map(|place| match place.checked_sub(self.blocks() * BLOCK) {
             None => &self.block(place / BLOCK)[place % BLOCK],
             Some(at) => self.open.get(at).or(self.last.as_ref()).expect("there are that many"),

@@ -19,7 +19,7 @@ pub struct LeaderEpochCache {
 }
 
 impl LeaderEpochCache {
-    pub fn obey(&mut self, features: &Features) {
+    pub(crate) fn obey(&mut self, features: &Features) {
         self.absent = !features.leader_epoch_cache;
         self.forgets_older = !features.older_epoch_ends_at_first_entry;
         if self.absent {
@@ -27,12 +27,12 @@ impl LeaderEpochCache {
         }
     }
 
-    pub fn emptied(&self) -> LeaderEpochCache {
+    pub(crate) fn emptied(&self) -> LeaderEpochCache {
         LeaderEpochCache { entries: Vec::new(), latest: None, ..*self }
     }
 
     /// Adds an epoch and where it starts, dropping newer entries that contradict it (R1.3).
-    pub fn assign(&mut self, epoch: LeaderEpoch, start: Offset) {
+    pub(crate) fn assign(&mut self, epoch: LeaderEpoch, start: Offset) {
         assert!(epoch >= 0 && start >= 0, "an epoch and an offset");
         if self.absent {
             return;
@@ -51,7 +51,7 @@ impl LeaderEpochCache {
     }
 
     /// Drops what starts at or after `end` (R1.4).
-    pub fn truncate_from_end(&mut self, end: Offset) {
+    pub(crate) fn truncate_from_end(&mut self, end: Offset) {
         while self.entries.last().is_some_and(|entry| entry.1 >= end) {
             self.entries.pop();
         }
@@ -66,12 +66,12 @@ impl LeaderEpochCache {
         }
     }
 
-    pub fn latest(&self) -> Option<LeaderEpoch> {
+    pub(crate) fn latest(&self) -> Option<LeaderEpoch> {
         self.latest
     }
 
     /// The largest epoch not above `epoch` and where it ends (R1.5); `end` is the log's end.
-    pub fn end_offset_for(&self, epoch: LeaderEpoch, end: Offset) -> EpochEndOffset {
+    pub(crate) fn end_offset_for(&self, epoch: LeaderEpoch, end: Offset) -> EpochEndOffset {
         if self.latest() == Some(epoch) {
             return EpochEndOffset { leader_epoch: epoch, end_offset: end };
         }

@@ -17,28 +17,28 @@ impl<T: Copy + Default, const N: usize> Default for Newest<T, N> {
 }
 
 impl<T, const N: usize> Newest<T, N> {
-    pub fn len(&self) -> usize {
+    fn len(&self) -> usize {
         usize::from(self.len)
     }
 
     /// Adds an item. If there is no room, the oldest one is removed.
     #[inline(always)]
-    pub fn push(&mut self, item: T) {
+    pub(crate) fn push(&mut self, item: T) {
         let at = usize::from(self.last) + 1;
         let at = if at < N { at } else { 0 };
         self.len += u8::from(self.len() < N);
         (self.items[at], self.last) = (item, at as u8);
     }
 
-    pub fn last(&self) -> Option<&T> {
+    pub(crate) fn last(&self) -> Option<&T> {
         self.items.get(usize::from(self.last)).filter(|_| self.len > 0)
     }
 
-    pub fn last_mut(&mut self) -> Option<&mut T> {
+    pub(crate) fn last_mut(&mut self) -> Option<&mut T> {
         self.items.get_mut(usize::from(self.last)).filter(|_| self.len > 0)
     }
 
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
         (0..self.len()).rev().map(|age| &self.items[self.place(age)])
     }
 

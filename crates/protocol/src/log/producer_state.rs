@@ -62,7 +62,7 @@ impl BatchMetadata {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum SequenceCheck {
+pub(crate) enum SequenceCheck {
     /// Append it.
     Append,
     /// It is in the log already, at these offsets: answer as if it were appended now (R2.20).
@@ -77,7 +77,7 @@ pub enum SequenceCheck {
 
 impl ProducerStates {
     /// Checks a producer's batch before the leader appends it (R2.20, R2.21).
-    pub fn check(&self, batch: &RecordBatch) -> SequenceCheck {
+    pub(crate) fn check(&self, batch: &RecordBatch) -> SequenceCheck {
         if batch.producer_epoch < 0 {
             return SequenceCheck::Append;
         }
@@ -120,7 +120,7 @@ impl ProducerStates {
     }
 
     /// Remembers a batch that was appended; followers do so without any check (R2.22).
-    pub fn update(&mut self, batch: &RecordBatch) {
+    pub(crate) fn update(&mut self, batch: &RecordBatch) {
         if batch.producer_epoch < 0 {
             return;
         }

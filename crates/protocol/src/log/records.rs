@@ -24,7 +24,7 @@ pub struct Records {
 
 impl Records {
     /// No records; the first will have offset `start`.
-    pub fn starting_at(start: Offset) -> Records {
+    pub(crate) fn starting_at(start: Offset) -> Records {
         assert!(start >= 0, "a log starts at an offset");
         Records { start, end: start, ..Records::default() }
     }
@@ -43,7 +43,7 @@ impl Records {
     }
 
     /// Appends a batch whose base offset is the log's end.
-    pub fn append(&mut self, batch: RecordBatch) {
+    pub(crate) fn append(&mut self, batch: RecordBatch) {
         assert!(batch.base_offset == self.end, "batches follow each other without a gap");
         assert!(batch.count > 0, "a batch has records");
         if !batch.continues_batch || self.is_empty() {
@@ -57,7 +57,7 @@ impl Records {
     }
 
     /// Removes everything from offset `to` on. Returns how many records were removed.
-    pub fn truncate(&mut self, to: Offset) -> u64 {
+    pub(crate) fn truncate(&mut self, to: Offset) -> u64 {
         if to >= self.end {
             return 0;
         }
@@ -80,7 +80,7 @@ impl Records {
         self.runs.len()
     }
 
-    pub fn is_empty(&self) -> bool {
+    fn is_empty(&self) -> bool {
         self.start == self.end
     }
 
@@ -181,7 +181,7 @@ impl Records {
 
     /// Bytes of the records from `offset` up to `end`, counted up to `enough`; none if `end` is
     /// not past `offset`, as where a reader is ahead of the high watermark.
-    pub fn bytes_between(&self, offset: Offset, end: Offset, enough: u64) -> u64 {
+    pub(crate) fn bytes_between(&self, offset: Offset, end: Offset, enough: u64) -> u64 {
         if enough <= 1 {
             return u64::from(offset < end.min(self.end)); // every batch has bytes
         }

@@ -51,7 +51,7 @@ fn between(earlier: i64, later: i64) -> Micros {
 
 impl Segments {
     /// Notes an append, in a new segment if the active one is too large or too old for it.
-    pub fn append(
+    pub(crate) fn append(
         &mut self,
         (start, end): (Offset, Offset),
         bytes: u64,
@@ -79,40 +79,40 @@ impl Segments {
     }
 
     /// The first record from `time` on, or one up to [`INDEX_INTERVAL`] older.
-    pub fn first_since(&self, time: Time) -> Option<Offset> {
+    pub(crate) fn first_since(&self, time: Time) -> Option<Offset> {
         let is_older =
             |(_, first): &(Offset, i64)| between(*first, time.0.cast_signed()) >= INDEX_INTERVAL;
         self.time_index.get(self.time_index.partition_point(is_older)).map(|(offset, _)| *offset)
     }
 
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         self.all.iter().map(|segment| segment.bytes).sum()
     }
 
     /// The bytes of the segments that `other` lacks.
-    pub fn bytes_not_in(&self, other: &Segments) -> u64 {
+    pub(crate) fn bytes_not_in(&self, other: &Segments) -> u64 {
         let lacks =
             |own: &&Segment| other.all.binary_search_by_key(&own.start, |it| it.start).is_err();
         self.all.iter().filter(lacks).map(|segment| segment.bytes).sum()
     }
 
-    pub fn active_start(&self) -> Offset {
+    pub(crate) fn active_start(&self) -> Offset {
         self.all.last().map_or(0, |active| active.start)
     }
 
-    pub fn checkpoint_recovery_point(&mut self, flushed: Offset) {
+    pub(crate) fn checkpoint_recovery_point(&mut self, flushed: Offset) {
         self.recovery_point = self.recovery_point.max(self.rolled).max(flushed);
     }
 
     /// Returns the bytes to reread: whole segments from the recovery point on, and always the
     /// active one. Recovery itself doesn't move that point (`LogLoader.recoverLog`).
-    pub fn recover(&mut self) -> u64 {
+    pub(crate) fn recover(&mut self) -> u64 {
         self.rolled = self.recovery_point;
         let first = self.all.iter().rposition(|segment| segment.start <= self.recovery_point);
         self.all[first.unwrap_or(0)..].iter().map(|segment| segment.bytes).sum()
     }
 
-    pub fn truncate(&mut self, to: Offset) {
+    pub(crate) fn truncate(&mut self, to: Offset) {
         (self.rolled, self.recovery_point) = (self.rolled.min(to), self.recovery_point.min(to));
         self.all.retain(|segment| segment.start < to);
         self.time_index.retain(|(offset, _)| *offset < to);
@@ -122,17 +122,22 @@ impl Segments {
         }
     }
 
-    pub fn starts(&self) -> Vec<Offset> {
+    pub(crate) fn starts(&self) -> Vec<Offset> {
         self.all.iter().map(|segment| segment.start).collect()
     }
 
-    pub fn delete_before(&mut self, start: Offset) {
+    pub(crate) fn delete_before(&mut self, start: Offset) {
         self.all.retain(|segment| segment.end > start);
     }
 
     /// The end of the segments that are due for deletion, if any are. Only whole segments go, the
     /// active one too, and only below the high watermark.
-    pub fn expired(&self, high_watermark: Offset, now: Time, by: &Retention) -> Option<Offset> {
+    pub(crate) fn expired(
+        &self,
+        high_watermark: Offset,
+        now: Time,
+        by: &Retention,
+    ) -> Option<Offset> {
         let mut left = self.bytes();
         let is_due = |segment: &&Segment| {
             left -= segment.bytes;

@@ -53,7 +53,7 @@ impl UnifiedLog {
     }
 
     /// Offsets below it survive a power loss (R8.1).
-    pub fn flushed_offset(&self) -> Offset {
+    pub(crate) fn flushed_offset(&self) -> Offset {
         self.flushed
     }
 
@@ -65,30 +65,30 @@ impl UnifiedLog {
         &self.epochs
     }
 
-    pub fn producers(&self) -> &ProducerStates {
+    pub(crate) fn producers(&self) -> &ProducerStates {
         &self.producers
     }
 
-    pub fn latest_epoch(&self) -> Option<LeaderEpoch> {
+    pub(crate) fn latest_epoch(&self) -> Option<LeaderEpoch> {
         self.epochs.latest()
     }
 
     /// Where `epoch` ends in this log (R1.5).
-    pub fn end_offset_for_epoch(&self, epoch: LeaderEpoch) -> EpochEndOffset {
+    pub(crate) fn end_offset_for_epoch(&self, epoch: LeaderEpoch) -> EpochEndOffset {
         self.epochs.end_offset_for(epoch, self.records.end())
     }
 
-    pub fn obey(&mut self, features: &Features) {
+    pub(crate) fn obey(&mut self, features: &Features) {
         self.epochs.obey(features);
     }
 
     /// A new leader's epoch starts at the log's end, before anything is written in it (R1.3).
-    pub fn start_epoch(&mut self, epoch: LeaderEpoch) {
+    pub(crate) fn start_epoch(&mut self, epoch: LeaderEpoch) {
         self.epochs.assign(epoch, self.records.end());
     }
 
     /// Appends a batch at the log's end, then flushes if `flush_messages` records have piled up.
-    pub fn append(&mut self, batch: RecordBatch, flush_messages: u64) {
+    pub(crate) fn append(&mut self, batch: RecordBatch, flush_messages: u64) {
         if self.epochs.latest() != Some(batch.leader_epoch) {
             self.epochs.assign(batch.leader_epoch, batch.base_offset);
         }
@@ -105,7 +105,7 @@ impl UnifiedLog {
     }
 
     /// Moves the high watermark of a leader: it only rises (R1.1). Returns whether it did.
-    pub fn maybe_increment_high_watermark(&mut self, to: Offset) -> bool {
+    pub(crate) fn maybe_increment_high_watermark(&mut self, to: Offset) -> bool {
         let to = to.min(self.records.end());
         let rises = to > self.high_watermark;
         if rises {
@@ -116,7 +116,7 @@ impl UnifiedLog {
 
     /// Takes over a leader's high watermark as a follower; it may fall (R1.1). Returns whether it
     /// moved.
-    pub fn update_high_watermark(&mut self, to: Offset) -> bool {
+    pub(crate) fn update_high_watermark(&mut self, to: Offset) -> bool {
         let to = to.clamp(self.records.start(), self.records.end());
         let moved = to != self.high_watermark;
         self.high_watermark = to;
@@ -142,7 +142,7 @@ impl UnifiedLog {
 
     /// Removes the batch that has offset `to`, and all later ones (R1.2, R1.4). Returns how many
     /// records were removed.
-    pub fn truncate(&mut self, to: Offset) -> u64 {
+    pub(crate) fn truncate(&mut self, to: Offset) -> u64 {
         let to = self.batch_start(to);
         let removed = self.records.truncate(to);
         let end = self.records.end();
@@ -197,7 +197,7 @@ impl UnifiedLog {
     }
 
     /// Drops everything and starts again at `start` (R1.2, R3.20).
-    pub fn restart_at(&mut self, start: Offset) {
+    pub(crate) fn restart_at(&mut self, start: Offset) {
         *self = UnifiedLog {
             records: Records::starting_at(start),
             epochs: self.epochs.emptied(),
@@ -207,23 +207,23 @@ impl UnifiedLog {
         };
     }
 
-    pub fn flush(&mut self) {
+    pub(crate) fn flush(&mut self) {
         self.flushed = self.records.end();
     }
 
     /// Whether the checkpoint has the current high watermark.
-    pub fn is_checkpointed(&self) -> bool {
+    pub(crate) fn is_checkpointed(&self) -> bool {
         self.checkpointed_high_watermark == self.high_watermark
     }
 
     /// Writes the high watermark's checkpoint (R8.6).
-    pub fn checkpoint_high_watermark(&mut self) {
+    pub(crate) fn checkpoint_high_watermark(&mut self) {
         self.checkpointed_high_watermark = self.high_watermark;
     }
 
     /// What a start finds: the high watermark is the checkpoint's (R8.5), epoch entries past the
     /// end are trimmed (R8.7).
-    pub fn load(&mut self) {
+    pub(crate) fn load(&mut self) {
         let (start, end) = (self.records.start(), self.records.end());
         self.high_watermark = self.checkpointed_high_watermark.clamp(start, end);
         self.epochs.truncate_from_end(end);
@@ -232,7 +232,7 @@ impl UnifiedLog {
 
     /// After a power loss, only the whole batches among the first `kept` unflushed records are left
     /// (R8.2). Returns how many records are gone.
-    pub fn lose_unflushed(&mut self, kept: u64) -> u64 {
+    pub(crate) fn lose_unflushed(&mut self, kept: u64) -> u64 {
         let unflushed = (self.records.end() - self.flushed) as u64;
         assert!(kept <= unflushed, "no more can be kept than there is");
         let removed = self.truncate(self.flushed + kept as Offset);

@@ -75,7 +75,11 @@ pub(crate) struct Validator {
 
 impl Validator {
     /// The batch's stamp, unless no record has a timestamp.
-    pub fn check(&self, batch: &BatchSummary, now: Time) -> Result<Option<Stamp>, ErrorCode> {
+    pub(crate) fn check(
+        &self,
+        batch: &BatchSummary,
+        now: Time,
+    ) -> Result<Option<Stamp>, ErrorCode> {
         let today = batch.clock.saturating_add_unsigned(now.0) / 1_000;
         let is_out_of_range = |(first, last): (i64, i64)| {
             today.saturating_sub(first) > self.leeway.0

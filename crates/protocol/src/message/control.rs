@@ -34,7 +34,7 @@ pub enum ControlKind {
 }
 
 impl ControlKind {
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             ControlKind::LeaderAndIsr { .. } => "LeaderAndIsrRequest",
             ControlKind::UpdateMetadata { .. } => "UpdateMetadataRequest",

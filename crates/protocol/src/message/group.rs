@@ -100,7 +100,7 @@ impl GroupAnswer {
 
 impl GroupRequest {
     /// Kafka's name of the request.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         GroupAnswer::empty(&self.call).names().0
     }
 
@@ -115,14 +115,14 @@ impl GroupRequest {
     }
 
     /// A response that holds nothing but an error code.
-    pub fn refusal(&self, error: ErrorCode) -> GroupResponse {
+    pub(crate) fn refusal(&self, error: ErrorCode) -> GroupResponse {
         GroupResponse { error, generation: NO_GENERATION, answer: GroupAnswer::empty(&self.call) }
     }
 }
 
 impl GroupResponse {
     /// Kafka's name of the response.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         self.answer.names().1
     }
 

@@ -32,7 +32,7 @@ pub enum TransactionCall {
 
 impl TransactionCall {
     /// Kafka's names of the request and of its response.
-    pub fn names(&self) -> (&'static str, &'static str) {
+    pub(crate) fn names(&self) -> (&'static str, &'static str) {
         match self {
             Self::FindCoordinator => ("FindCoordinatorRequest", "FindCoordinatorResponse"),
             Self::InitProducerId(_) => ("InitProducerIdRequest", "InitProducerIdResponse"),
@@ -45,7 +45,7 @@ impl TransactionCall {
     }
 
     /// A response that holds nothing but an error code.
-    pub fn response(&self, error: ErrorCode) -> TransactionResponse {
+    pub(crate) fn response(&self, error: ErrorCode) -> TransactionResponse {
         TransactionResponse { name: self.names().1, error, producer: None, coordinator: None }
     }
 }

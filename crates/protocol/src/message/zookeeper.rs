@@ -141,7 +141,7 @@ pub enum Watch {
 }
 
 impl ZooKeeperRequest {
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             ZooKeeperRequest::Connect { .. } => "ConnectRequest",
             ZooKeeperRequest::Ping => "PingRequest",

@@ -16,7 +16,11 @@ pub struct FollowerFetch {
 
 impl Partition {
     /// Checks a client's or follower's view of the leadership (R3.6 steps 2 and 3).
-    pub fn check_leader_epoch(&self, requested: i32, must_lead: bool) -> Result<(), ErrorCode> {
+    pub(crate) fn check_leader_epoch(
+        &self,
+        requested: i32,
+        must_lead: bool,
+    ) -> Result<(), ErrorCode> {
         if requested != self.leader_epoch && requested != UNKNOWN_EPOCH {
             return Err(match requested > self.leader_epoch {
                 true => ErrorCode::UnknownLeaderEpoch,
@@ -30,7 +34,7 @@ impl Partition {
     }
 
     /// Reads for a follower, steps 2 to 7 of R3.6.
-    pub fn read_for_follower(
+    pub(crate) fn read_for_follower(
         &self,
         follower: NodeId,
         fetch: &FetchPartition,
@@ -49,7 +53,7 @@ impl Partition {
 
     /// Whether a follower gets only the high watermark, because it fetches from the end of an equal
     /// log. If this is false, [`Partition::read_for_follower`] can still find nothing new.
-    pub fn has_nothing_for(&self, follower: NodeId, fetch: &FetchPartition) -> bool {
+    pub(crate) fn has_nothing_for(&self, follower: NodeId, fetch: &FetchPartition) -> bool {
         let same_epoch = || self.log.latest_epoch() == Some(fetch.last_fetched_epoch);
         fetch.fetch_offset == self.log.log_end_offset()
             && self.check_leader_epoch(fetch.current_leader_epoch, true).is_ok()
@@ -87,7 +91,7 @@ impl Partition {
 
     /// Reads for a consumer, up to the high watermark (R9.1, R9.2). A follower may serve it too,
     /// unless `must_lead` (R9.3).
-    pub fn read_for_consumer(
+    pub(crate) fn read_for_consumer(
         &self,
         fetch: &FetchPartition,
         must_lead: bool,

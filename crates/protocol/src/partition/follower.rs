@@ -41,7 +41,7 @@ impl Partition {
 
     /// Cuts the log where the leader says that it parts from the leader's (R3.15). Unless
     /// `asks_own_epochs`, where the leader's epoch ends, whatever this log holds (before KIP-279).
-    pub fn truncate_to_diverging(
+    pub(crate) fn truncate_to_diverging(
         &mut self,
         leaders: EpochEndOffset,
         fetch_offset: Offset,
@@ -71,7 +71,7 @@ impl Partition {
         TruncationStep { to: start, removed, agreed: true }
     }
 
-    pub fn truncate(&mut self, to: Offset) -> TruncationStep {
+    pub(crate) fn truncate(&mut self, to: Offset) -> TruncationStep {
         let to = to.clamp(0, self.log.log_end_offset());
         let removed = self.log.truncate(to);
         TruncationStep { to: self.log.log_end_offset(), removed, agreed: true }

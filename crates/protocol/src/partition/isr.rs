@@ -23,13 +23,13 @@ impl IsrState {
             || self.pending.iter().any(|p| p.new_isr.iter().any(|member| member.0 == broker))
     }
 
-    pub fn joining(&self) -> Option<NodeId> {
+    pub(crate) fn joining(&self) -> Option<NodeId> {
         let proposed = self.pending.iter().flat_map(|pending| &pending.new_isr);
         let mut members = proposed.map(|(member, _)| *member);
         members.find(|member| !self.committed.contains(member))
     }
 
-    pub fn is_leaving(&self, broker: NodeId) -> bool {
+    pub(crate) fn is_leaving(&self, broker: NodeId) -> bool {
         let stays = |p: &AlterPartition| p.new_isr.iter().any(|member| member.0 == broker);
         self.committed.contains(&broker) && self.pending.as_ref().is_some_and(|p| !stays(p))
     }
@@ -77,7 +77,7 @@ impl Partition {
     }
 
     /// Whether a fetch from `offset` can make the leader propose to add the follower to the ISR.
-    pub fn may_join(&self, follower: NodeId, offset: Offset) -> bool {
+    pub(crate) fn may_join(&self, follower: NodeId, offset: Offset) -> bool {
         let remote = self.leading.as_ref().and_then(|leading| leading.remote(follower));
         remote.is_some_and(|remote| !remote.in_maximal_isr) && offset >= self.log.high_watermark()
     }

@@ -35,7 +35,7 @@ pub struct Appended {
 
 impl LeaderState {
     /// Takes over assignment and ISR from the controller, which ends any proposal (R1.10).
-    pub fn assign(&mut self, registration: &PartitionRegistration, broker: NodeId) {
+    pub(crate) fn assign(&mut self, registration: &PartitionRegistration, broker: NodeId) {
         let known = std::mem::take(&mut self.remotes);
         self.remotes = registration
             .replicas
@@ -50,7 +50,7 @@ impl LeaderState {
         self.set_isr(registration.isr.clone(), None);
     }
 
-    pub fn set_isr(&mut self, committed: Vec<NodeId>, pending: Option<AlterPartition>) {
+    pub(crate) fn set_isr(&mut self, committed: Vec<NodeId>, pending: Option<AlterPartition>) {
         let isr = IsrState { committed, pending };
         for remote in &mut self.remotes {
             remote.in_committed_isr = isr.committed.contains(&remote.broker);
@@ -89,7 +89,7 @@ impl Partition {
     ///
     /// # Errors
     /// This broker doesn't lead, or the ISR is too small.
-    pub fn check_append(&self, acks: Acks, features: &Features) -> Result<(), ErrorCode> {
+    pub(crate) fn check_append(&self, acks: Acks, features: &Features) -> Result<(), ErrorCode> {
         self.leading.as_ref().ok_or(ErrorCode::NotLeaderOrFollower)?;
         // R2.4: the committed ISR counts here, never the maximal one.
         if self.is_below_min_isr(features) && acks == Acks::All {
@@ -157,7 +157,7 @@ impl Partition {
 
     /// Whether a waiting request is finished for this partition, and with which error (R2.7);
     /// `None` while it waits.
-    pub fn check_enough_replicas(
+    pub(crate) fn check_enough_replicas(
         &self,
         required_offset: Offset,
         acks: Acks,

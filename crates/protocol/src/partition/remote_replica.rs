@@ -27,7 +27,7 @@ pub struct RemoteReplica {
 }
 
 impl RemoteReplica {
-    pub fn new(broker: NodeId) -> RemoteReplica {
+    pub(crate) fn new(broker: NodeId) -> RemoteReplica {
         RemoteReplica {
             broker,
             log_end_offset: UNKNOWN_OFFSET,
@@ -43,7 +43,7 @@ impl RemoteReplica {
 
     /// Notes an accepted fetch from `offset`; `leader_end` is the leader's log end offset before
     /// it read (R1.6). Returns whether the follower's log end offset changed.
-    pub fn fetched(
+    pub(crate) fn fetched(
         &mut self,
         offset: Offset,
         log_start: Offset,
@@ -70,7 +70,7 @@ impl RemoteReplica {
     }
 
     /// Starts over at a new leader epoch (R1.7).
-    pub fn reset(&mut self, in_isr: bool, was_leader: bool, leader_end: Offset, now: Time) {
+    pub(crate) fn reset(&mut self, in_isr: bool, was_leader: bool, leader_end: Offset, now: Time) {
         let since = in_isr.then_some(now);
         self.last_caught_up_time = since;
         if was_leader {
@@ -86,7 +86,7 @@ impl RemoteReplica {
     }
 
     /// Whether it has everything, or had it at most `lag_max` ago (R1.8).
-    pub fn is_caught_up(
+    pub(crate) fn is_caught_up(
         &self,
         leader_end: Offset,
         now: Time,
@@ -99,7 +99,7 @@ impl RemoteReplica {
 
     /// Whether it is out of sync by the rule of 0.8 (R7.8): it has not fetched for too long, or
     /// has too many records left to fetch.
-    pub fn is_stuck_or_slow(&self, leader_end: Offset, context: &Context<'_>) -> bool {
+    pub(crate) fn is_stuck_or_slow(&self, leader_end: Offset, context: &Context<'_>) -> bool {
         // Counted from the election until it fetches.
         let last_heard = self.last_fetch_time.max(self.last_caught_up_time);
         let silent =
@@ -112,7 +112,7 @@ impl RemoteReplica {
     }
 
     /// Whether it may be in the ISR, by the broker's metadata cache (R5.11).
-    pub fn is_isr_eligible(&self, image: &MetadataImage, features: &Features) -> bool {
+    pub(crate) fn is_isr_eligible(&self, image: &MetadataImage, features: &Features) -> bool {
         let may_join = |epoch| image.may_join_isr(self.broker, epoch, features);
         !features.leader_checks_isr_members || self.broker_epoch.is_some_and(may_join)
     }

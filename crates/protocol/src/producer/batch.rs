@@ -43,7 +43,7 @@ pub(super) struct Batch {
 }
 
 impl Batch {
-    pub fn new(now: Time, first_value: u64, cause: FactId) -> Batch {
+    pub(crate) fn new(now: Time, first_value: u64, cause: FactId) -> Batch {
         Batch {
             first_value,
             created: now,
@@ -57,17 +57,17 @@ impl Batch {
     }
 
     /// The value after its last one.
-    pub fn end_value(&self) -> u64 {
+    pub(crate) fn end_value(&self) -> u64 {
         self.first_value + u64::from(self.count) + self.gaps
     }
 
-    pub fn add(&mut self, first_value: u64, count: u32) {
+    pub(crate) fn add(&mut self, first_value: u64, count: u32) {
         self.gaps += first_value - self.end_value();
         self.count += count;
     }
 
     /// When it fails if it is still in the queue (R2.34).
-    pub fn queue_deadline(&self, config: &ProducerConfig) -> Time {
+    pub(crate) fn queue_deadline(&self, config: &ProducerConfig) -> Time {
         if !config.expires_in_queue {
             return self.delivery_deadline(config);
         }
@@ -76,7 +76,7 @@ impl Batch {
     }
 
     /// When it fails wherever it is.
-    pub fn delivery_deadline(&self, config: &ProducerConfig) -> Time {
+    pub(crate) fn delivery_deadline(&self, config: &ProducerConfig) -> Time {
         if config.expires_in_queue {
             Time::NEVER
         } else {
@@ -84,22 +84,22 @@ impl Batch {
         }
     }
 
-    pub fn has_sequence(&self) -> bool {
+    pub(crate) fn has_sequence(&self) -> bool {
         self.base_sequence != NO_SEQUENCE
     }
 
     /// Sequence of the record after the last, wrapping from 2^31-1 to 0.
-    pub fn next_sequence(&self) -> i32 {
+    pub(crate) fn next_sequence(&self) -> i32 {
         debug_assert!(self.has_sequence());
         sequence_after(self.base_sequence, self.count.into())
     }
 
-    pub fn last_sequence(&self) -> i32 {
+    pub(crate) fn last_sequence(&self) -> i32 {
         debug_assert!(self.has_sequence() && self.count > 0);
         sequence_after(self.base_sequence, i64::from(self.count) - 1)
     }
 
-    pub fn note_leader_epoch(&mut self, leader_epoch: LeaderEpoch) {
+    pub(crate) fn note_leader_epoch(&mut self, leader_epoch: LeaderEpoch) {
         if leader_epoch > self.leader_epoch {
             self.leader_epoch = leader_epoch;
             self.attempts_at_leader_change = self.attempts;
@@ -108,11 +108,11 @@ impl Batch {
 
     /// Whether it waits after a failure: until the backoff has passed, or until a newer leader
     /// epoch is known than at the failed attempt (R2.31, KIP-951).
-    pub fn is_backing_off(&self, now: Time) -> bool {
+    pub(crate) fn is_backing_off(&self, now: Time) -> bool {
         self.attempts > 0 && self.attempts != self.attempts_at_leader_change && now < self.retry_at
     }
 
-    pub fn failed(&mut self, now: Time, retry_at: Time, cause: FactId) {
+    pub(crate) fn failed(&mut self, now: Time, retry_at: Time, cause: FactId) {
         debug_assert!(retry_at >= now);
         self.attempts += 1;
         self.last_attempt = now;

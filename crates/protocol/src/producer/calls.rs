@@ -42,7 +42,7 @@ impl Transactions {
 
 impl Calls {
     /// Takes the script's next commit or abort after a timeout.
-    pub fn repeat(&mut self, decision: Decision, out: &mut Outbox) {
+    pub(crate) fn repeat(&mut self, decision: Decision, out: &mut Outbox) {
         if self.to_repeat.take_if(|wanted| *wanted == decision).is_none() {
             let (call, error) = (BlockingCall::of(decision), ErrorCode::IllegalState);
             out.emit(Event::TransactionCallFailed { call, error });

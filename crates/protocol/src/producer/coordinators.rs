@@ -49,7 +49,7 @@ impl Call {
 }
 
 impl Coordinators {
-    pub fn is_asking(&self) -> bool {
+    pub(crate) fn is_asking(&self) -> bool {
         self.in_flight.is_some()
     }
 }

@@ -17,14 +17,14 @@ impl Partition {
     }
 
     /// Whether a batch that was drained at least once has no outcome yet.
-    pub fn has_tracked(&self) -> bool {
+    fn has_tracked(&self) -> bool {
         self.tracked().next().is_some()
     }
 
     /// Whether the first waiting batch must stay (`shouldStopDrainBatchesForPartition`): a
     /// repeated one until it is the first in sequence; a new one while older ones carry another
     /// epoch, or while it is not known which of the older ones the broker has.
-    pub fn must_wait_for_sequences(&self, producer_epoch: i16) -> bool {
+    pub(crate) fn must_wait_for_sequences(&self, producer_epoch: i16) -> bool {
         let Some(first) = self.queue.front() else { return false };
         if first.has_sequence() {
             let lowest = self.tracked().map(|b| (b.producer_epoch, b.base_sequence)).min();
@@ -34,7 +34,7 @@ impl Partition {
     }
 
     /// Gives a new batch the next sequence numbers.
-    pub fn assign_sequence(&mut self, batch: &mut Batch, producer_epoch: i16) {
+    pub(crate) fn assign_sequence(&mut self, batch: &mut Batch, producer_epoch: i16) {
         debug_assert_eq!(batch.base_sequence, NO_SEQUENCE);
         if self.producer_epoch != producer_epoch {
             debug_assert!(!self.has_tracked(), "epochs do not mix");
@@ -47,7 +47,7 @@ impl Partition {
 
     /// Starts sequences at 0 in `producer_epoch`, those of batches without an outcome first
     /// (`startSequencesAtBeginning`).
-    pub fn start_sequences(&mut self, producer_epoch: i16) {
+    fn start_sequences(&mut self, producer_epoch: i16) {
         let sent = self.in_flight.iter_mut().filter(|b| !b.done).map(|b| &mut b.batch);
         let waiting = self.queue.iter_mut().take_while(|b| b.has_sequence());
         let mut tracked: Vec<&mut Batch> = sent.chain(waiting).collect();
@@ -70,11 +70,11 @@ impl Partition {
     }
 
     /// Whether a batch that is out of order proves that the leader lacks acknowledged ones.
-    pub fn has_gap_before(&self, batch: &Batch) -> bool {
+    pub(crate) fn has_gap_before(&self, batch: &Batch) -> bool {
         self.unresolved.is_none() && !batch.sequence_reset && self.is_next(batch.base_sequence)
     }
 
-    pub fn acked(&mut self, sequence: i32) {
+    pub(crate) fn acked(&mut self, sequence: i32) {
         self.last_acked_sequence = self.last_acked_sequence.max(sequence);
     }
 }

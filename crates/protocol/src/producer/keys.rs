@@ -12,7 +12,7 @@ use std::sync::Arc;
 pub(super) struct Keys(Arc<[u16]>);
 
 impl Keys {
-    pub fn new(config: &ProducerConfig, partitions: usize) -> Keys {
+    pub(crate) fn new(config: &ProducerConfig, partitions: usize) -> Keys {
         let hash = |key| match config.places_in_turn {
             true => key,
             false => murmur2(format!("key-{key}").as_bytes()) & 0x7fff_ffff,
@@ -21,7 +21,7 @@ impl Keys {
     }
 
     /// How many keys a partition has.
-    pub fn count_in(&self, place: usize) -> u64 {
+    pub(crate) fn count_in(&self, place: usize) -> u64 {
         self.0.iter().filter(|own| usize::from(**own) == place).count() as u64
     }
 

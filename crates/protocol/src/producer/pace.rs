@@ -23,7 +23,7 @@ impl Default for Pace {
 
 impl Pace {
     /// `count` records, the first at `now`; none without an interval.
-    pub fn new(now: Time, interval: Option<Micros>, fraction: u32, count: u64) -> Pace {
+    pub(crate) fn new(now: Time, interval: Option<Micros>, fraction: u32, count: u64) -> Pace {
         match interval {
             Some(interval) if count > 0 => {
                 // Without a pause between records there would be no end to them.

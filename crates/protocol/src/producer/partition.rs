@@ -34,13 +34,13 @@ pub(super) struct Partition {
 }
 
 impl Partition {
-    pub fn new(id: PartitionId) -> Partition {
+    pub(crate) fn new(id: PartitionId) -> Partition {
         Partition { id, producer_epoch: -1, last_acked_sequence: -1, ..Default::default() }
     }
 
     /// Puts as many of `count` records as fit into the open batch; their values begin with
     /// `first_value`. Returns how many; 0 if there is no open batch that they continue.
-    pub fn append_to_open(
+    pub(crate) fn append_to_open(
         &mut self,
         first_value: u64,
         count: u32,
@@ -59,7 +59,7 @@ impl Partition {
     }
 
     /// Opens a batch for records whose values begin with `first_value`; returns how many fit.
-    pub fn open(
+    pub(crate) fn open(
         &mut self,
         now: Time,
         first_value: u64,
@@ -75,12 +75,12 @@ impl Partition {
     }
 
     /// Whether the last batch still waits for more records, as it does for `linger`.
-    pub fn is_batching(&self, now: Time, linger: Micros) -> bool {
+    pub(crate) fn is_batching(&self, now: Time, linger: Micros) -> bool {
         self.queue.back().is_some_and(|batch| !batch.closed && now <= batch.created + linger)
     }
 
     /// Takes the batch that went to `broker` as part of request `correlation`.
-    pub fn take_in_flight(
+    pub(crate) fn take_in_flight(
         &mut self,
         broker: BrokerIndex,
         correlation: u32,
@@ -96,14 +96,14 @@ impl Partition {
 
     /// Puts a failed batch back: in sequence order if it has a sequence, else first, so that
     /// without idempotence later batches in flight overtake it (R2.35, R2.36).
-    pub fn requeue(&mut self, batch: Batch) {
+    pub(crate) fn requeue(&mut self, batch: Batch) {
         let before = |b: &Batch| b.has_sequence() && b.base_sequence < batch.base_sequence;
         let at = self.queue.iter().take_while(|b| before(b)).count();
         self.queue.insert(at, batch);
     }
 
     #[cfg(debug_assertions)]
-    pub fn assert_invariants(&self, idempotent: bool) {
+    pub(crate) fn assert_invariants(&self, idempotent: bool) {
         let mut sequences = self.queue.iter().map(|b| b.base_sequence);
         if idempotent {
             let sequenced = self.queue.iter().take_while(|b| b.has_sequence()).count();

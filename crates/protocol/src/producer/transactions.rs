@@ -73,7 +73,7 @@ pub(super) struct Current {
 
 impl Transactions {
     /// The value after the last one that may go into a batch now.
-    pub fn limit(&self) -> u64 {
+    pub(crate) fn limit(&self) -> u64 {
         match self.state {
             State::Open => self.ends.front().map_or(u64::MAX, |(end, _)| *end),
             _ => 0,
@@ -81,24 +81,24 @@ impl Transactions {
     }
 
     /// Whether the application waits for its records, which then don't linger.
-    pub fn is_flushing(&self) -> bool {
+    pub(crate) fn is_flushing(&self) -> bool {
         !self.ends.is_empty()
     }
 
     /// Whether the application's last commit or abort came just before this value.
-    pub fn ends_before(&self, value: u64) -> bool {
+    pub(crate) fn ends_before(&self, value: u64) -> bool {
         self.ends.back().is_some_and(|(end, _)| *end == value)
     }
 
-    pub fn is_aborting(&self) -> bool {
+    pub(crate) fn is_aborting(&self) -> bool {
         self.current.error.is_some() || self.ends.front().is_some_and(|it| it.1 == Decision::Abort)
     }
 
-    pub fn may_send_to(&self, partition: PartitionId) -> bool {
+    pub(crate) fn may_send_to(&self, partition: PartitionId) -> bool {
         self.key.bumps_epoch || self.current.added.contains(&partition)
     }
 
-    pub fn has_error(&self) -> bool {
+    pub(crate) fn has_error(&self) -> bool {
         self.current.error.is_some() || matches!(self.state, State::Fatal(_))
     }
 }

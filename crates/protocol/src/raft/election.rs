@@ -90,7 +90,7 @@ impl RaftClient {
     }
 
     /// Gives up the leadership and names successors, the most up-to-date voter first (R6.66).
-    pub fn resign(&mut self, now: Time) {
+    pub(crate) fn resign(&mut self, now: Time) {
         let State::Leader(leading) = &self.state else { return };
         let successors = leading.by_descending_end();
         let until = now + self.random_election_timeout();

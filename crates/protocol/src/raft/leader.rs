@@ -19,14 +19,14 @@ pub(super) struct LeaderState {
 }
 
 impl LeaderState {
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         match self.followers.is_empty() {
             true => Time::NEVER,
             false => self.majority_until.min(self.announce_at),
         }
     }
 
-    pub fn has_lost_majority(&self, now: Time) -> bool {
+    pub(crate) fn has_lost_majority(&self, now: Time) -> bool {
         !self.followers.is_empty() && self.majority_until <= now
     }
 
@@ -51,7 +51,7 @@ impl LeaderState {
     }
 
     /// The followers that need a `BeginQuorumEpoch` request now (`needToSendBeginQuorumRequests`).
-    pub fn announce(&mut self, now: Time, period: Micros) -> Vec<NodeId> {
+    pub(crate) fn announce(&mut self, now: Time, period: Micros) -> Vec<NodeId> {
         if self.announce_at > now {
             return Vec::new();
         }
@@ -61,7 +61,7 @@ impl LeaderState {
     }
 
     /// The followers, the one with most of the log first.
-    pub fn by_descending_end(&self) -> Vec<NodeId> {
+    pub(crate) fn by_descending_end(&self) -> Vec<NodeId> {
         let mut followers: Vec<&Progress> = self.followers.iter().collect();
         order::sort_by_key(&mut followers, |known| (std::cmp::Reverse(known.end), known.id));
         followers.iter().map(|known| known.id).collect()
@@ -77,7 +77,7 @@ impl LeaderState {
 }
 
 impl RaftClient {
-    pub fn followers(&self) -> &[Progress] {
+    pub(crate) fn followers(&self) -> &[Progress] {
         let State::Leader(leading) = &self.state else { return &[] };
         &leading.followers
     }

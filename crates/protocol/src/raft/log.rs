@@ -17,7 +17,7 @@ pub struct Batch {
 
 impl Batch {
     /// The offset after its last record.
-    pub fn end(&self) -> Offset {
+    pub(crate) fn end(&self) -> Offset {
         self.base_offset + self.records.len() as Offset
     }
 }
@@ -42,7 +42,7 @@ impl ReplicatedLog {
         self.batches.last().map_or(0, |batch| batch.epoch)
     }
 
-    pub fn append(&mut self, epoch: RaftEpoch, records: Vec<WrittenRecord>) {
+    pub(crate) fn append(&mut self, epoch: RaftEpoch, records: Vec<WrittenRecord>) {
         let base_offset = self.end_offset();
         self.push(Batch { base_offset, epoch, records: records.into() });
     }
@@ -67,7 +67,7 @@ impl ReplicatedLog {
     }
 
     /// The batches from this offset on, which is where one of them begins.
-    pub fn from(&self, offset: Offset) -> &[Batch] {
+    pub(crate) fn from(&self, offset: Offset) -> &[Batch] {
         &self.batches[self.batches.partition_point(|batch| batch.end() <= offset)..]
     }
 

@@ -25,7 +25,7 @@ pub enum RaftRequest {
 
 impl RaftRequest {
     /// Kafka's name of the request.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             RaftRequest::Vote { .. } => "VoteRequest",
             RaftRequest::BeginQuorumEpoch { .. } => "BeginQuorumEpochRequest",
@@ -62,7 +62,7 @@ pub enum RaftAnswer {
 
 impl RaftResponse {
     /// The records that it brings.
-    pub fn records(&self) -> impl Iterator<Item = &WrittenRecord> {
+    pub(crate) fn records(&self) -> impl Iterator<Item = &WrittenRecord> {
         let batches = match &self.answer {
             RaftAnswer::Fetch { batches, .. } => &batches[..],
             _ => &[],
@@ -71,7 +71,7 @@ impl RaftResponse {
     }
 
     /// Kafka's name of the response.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self.answer {
             RaftAnswer::Vote { .. } => "VoteResponse",
             RaftAnswer::BeginQuorumEpoch => "BeginQuorumEpochResponse",

@@ -19,7 +19,7 @@ pub(super) struct HeldFetch {
 
 impl RaftClient {
     /// Handles a request of another voter. The response is added to the errands, now or later.
-    pub fn receive(&mut self, now: Time, envelope: Envelope) {
+    pub(crate) fn receive(&mut self, now: Time, envelope: Envelope) {
         let from = envelope.connection.client;
         let Message::RaftRequest(request) = &envelope.message else {
             unreachable!("voters ask nothing else")
@@ -70,7 +70,7 @@ impl RaftClient {
     }
 
     /// The response to a fetch that gets no records: it was refused, or held for long enough.
-    pub fn without_records(&self, error: ErrorCode) -> RaftResponse {
+    pub(crate) fn without_records(&self, error: ErrorCode) -> RaftResponse {
         let high_watermark = self.high_watermark.filter(|_| error.is_none());
         let (diverging, batches) = (None, Vec::new());
         self.response(error, RaftAnswer::Fetch { high_watermark, diverging, batches })
@@ -78,7 +78,7 @@ impl RaftClient {
 
     /// Why this voter refuses a fetch with this epoch; `ErrorCode::None` if it does not
     /// (`validateLeaderOnlyRequest`).
-    pub fn refusal(&self, epoch: RaftEpoch) -> ErrorCode {
+    pub(crate) fn refusal(&self, epoch: RaftEpoch) -> ErrorCode {
         match epoch.cmp(&self.epoch) {
             std::cmp::Ordering::Less => ErrorCode::FencedLeaderEpoch,
             std::cmp::Ordering::Greater => ErrorCode::UnknownLeaderEpoch,

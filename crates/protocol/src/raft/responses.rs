@@ -7,7 +7,7 @@ use crate::time::Time;
 
 impl RaftClient {
     /// A voter has answered, maybe what it was asked last.
-    pub fn answered(&mut self, now: Time, envelope: Envelope) {
+    pub(crate) fn answered(&mut self, now: Time, envelope: Envelope) {
         let Some(peer) = self.peers.iter_mut().position(|peer| peer.answered_by(&envelope)) else {
             return;
         };

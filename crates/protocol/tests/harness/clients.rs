@@ -37,7 +37,7 @@ use std::mem::take;
 const CLIENT: NodeId = NodeId(100);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Health {
+pub(crate) enum Health {
     /// It answers handshakes and metadata requests at once; the rest as the script says.
     Up,
     /// Its process is gone: connections are refused.
@@ -47,7 +47,7 @@ pub enum Health {
 }
 
 #[derive(Clone, Debug)]
-pub struct Broker {
+pub(crate) struct Broker {
     id: NodeId,
     pub health: Health,
     /// Requests that wait for the script's answer, oldest first.
@@ -57,7 +57,7 @@ pub struct Broker {
 }
 
 #[derive(Default)]
-pub struct World {
+pub(crate) struct World {
     pub client: Option<Node>,
     now: Time,
     brokers: Vec<Broker>,
@@ -70,7 +70,7 @@ pub struct World {
 }
 
 /// Carries out one command; returns what happened.
-pub fn run(world: &mut World, command: &Command) -> String {
+pub(crate) fn run(world: &mut World, command: &Command) -> String {
     let input = match command.name.as_str() {
         "producer" | "consumer" | "admin" => {
             world.start(command);
@@ -191,7 +191,7 @@ impl World {
         }
     }
 
-    pub fn broker(&mut self, id: NodeId) -> &mut Broker {
+    pub(crate) fn broker(&mut self, id: NodeId) -> &mut Broker {
         let broker = self.brokers.iter_mut().find(|broker| broker.id == id);
         broker.unwrap_or_else(|| panic!("there is no broker {id}"))
     }
@@ -275,7 +275,7 @@ impl World {
     }
 
     /// Answers the oldest request that a broker holds.
-    pub fn answer(&mut self, broker: NodeId, command: &Command) {
+    pub(crate) fn answer(&mut self, broker: NodeId, command: &Command) {
         let request = self.broker(broker).requests.pop_front();
         let request = request.unwrap_or_else(|| panic!("broker {broker} was not asked anything"));
         let message = answer(command, &request.message);
@@ -301,7 +301,7 @@ impl World {
     }
 
     /// Lets time pass; the client wakes when it wants to.
-    pub fn pass(&mut self, length: Micros) {
+    pub(crate) fn pass(&mut self, length: Micros) {
         let next = |world: &World| world.client.as_ref().expect("it is there").next_timeout();
         let end = self.now + length;
         while next(self).max(self.now) <= end {

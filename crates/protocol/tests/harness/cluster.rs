@@ -22,7 +22,7 @@ const PARTITION: PartitionId = PartitionId(0);
 const LATENCY: Micros = Micros::from_millis(1);
 
 #[derive(Default)]
-pub struct Cluster {
+pub(crate) struct Cluster {
     now: Time,
     nodes: BTreeMap<NodeId, Process>,
     messages: VecDeque<InTransit>,

@@ -48,7 +48,7 @@ const ADMIN: NodeId = NodeId(200);
 /// Reads the metadata log along, so that a script sees every record.
 const READER: NodeId = NodeId(300);
 
-pub struct World {
+pub(crate) struct World {
     pub controller: Controller,
     pub now: Time,
     /// Epoch, and whether it sends heartbeats.
@@ -67,7 +67,7 @@ pub struct World {
 }
 
 /// Carries out one command; returns what came of it.
-pub fn run(world: &mut Option<World>, command: &Command) -> String {
+pub(crate) fn run(world: &mut Option<World>, command: &Command) -> String {
     let world = match command.name.as_str() {
         "bootstrap" => world.insert(World::new(command)),
         _ => world.as_mut().expect("bootstrap comes first"),
@@ -288,11 +288,11 @@ impl World {
         }
     }
 
-    pub fn broker(&mut self, id: NodeId) -> &mut (BrokerEpoch, bool) {
+    pub(crate) fn broker(&mut self, id: NodeId) -> &mut (BrokerEpoch, bool) {
         self.brokers.entry(id).or_insert((-1, false))
     }
 
-    pub fn tick_to(&mut self, end: Time) {
+    pub(crate) fn tick_to(&mut self, end: Time) {
         assert!(end >= self.now, "time runs forward: it is {} already", self.now);
         while self.now < end {
             self.advance(end);

@@ -7,16 +7,16 @@ mod cluster;
 mod print;
 mod requests;
 
-pub mod clients;
-pub mod controller;
-pub mod partition;
+pub(crate) mod clients;
+pub(crate) mod controller;
+pub(crate) mod partition;
 
 use highwater_protocol::config::Setting;
 use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId};
 use std::str::FromStr;
 
 /// The folders of `testdata`.
-pub const FOLDERS: [&str; 8] = [
+pub(crate) const FOLDERS: [&str; 8] = [
     "admin",
     "consumer",
     "controller",
@@ -28,7 +28,7 @@ pub const FOLDERS: [&str; 8] = [
 ];
 
 /// The script with the outputs that its commands give now.
-pub fn play(folder: &str, script: &str) -> String {
+pub(crate) fn play(folder: &str, script: &str) -> String {
     match folder {
         "controller" => play_in(script, controller::run),
         "partition" => play_in(script, partition::run),
@@ -63,14 +63,14 @@ fn play_in<World: Default>(script: &str, run: impl Fn(&mut World, &Command) -> S
 
 /// A name, then words and `key=value` in any order.
 #[derive(Clone, Debug)]
-pub struct Command {
+pub(crate) struct Command {
     pub name: String,
     pub words: Vec<String>,
     pub options: Vec<(String, String)>,
 }
 
 impl Command {
-    pub fn parse(line: &str) -> Command {
+    pub(crate) fn parse(line: &str) -> Command {
         let mut command = Command { name: String::new(), words: Vec::new(), options: Vec::new() };
         for word in line.split_whitespace() {
             match word.split_once('=') {
@@ -82,50 +82,50 @@ impl Command {
         command
     }
 
-    pub fn option(&self, key: &str) -> Option<&str> {
+    pub(crate) fn option(&self, key: &str) -> Option<&str> {
         self.options.iter().find(|(k, _)| k == key).map(|(_, value)| value.as_str())
     }
 
-    pub fn value<T: FromStr>(&self, key: &str) -> Option<T> {
+    pub(crate) fn value<T: FromStr>(&self, key: &str) -> Option<T> {
         self.option(key).map(number)
     }
 
-    pub fn has(&self, word: &str) -> bool {
+    pub(crate) fn has(&self, word: &str) -> bool {
         self.words.iter().any(|known| known == word)
     }
 
-    pub fn word(&self, i: usize) -> &str {
+    pub(crate) fn word(&self, i: usize) -> &str {
         self.words.get(i).unwrap_or_else(|| panic!("{}: word {i} is missing", self.name))
     }
 
-    pub fn node(&self, i: usize) -> NodeId {
+    pub(crate) fn node(&self, i: usize) -> NodeId {
         NodeId(number(self.word(i)))
     }
 
     /// `p0`.
-    pub fn partition(&self, i: usize) -> PartitionId {
+    pub(crate) fn partition(&self, i: usize) -> PartitionId {
         PartitionId(number(self.word(i).trim_start_matches('p')))
     }
 
     /// Kafka's name of an error, as `error=NOT_ENOUGH_REPLICAS`.
-    pub fn error(&self) -> ErrorCode {
+    pub(crate) fn error(&self) -> ErrorCode {
         let name = self.option("error").unwrap_or("NONE");
         let error = ErrorCode::ALL.iter().find(|error| error.name() == name);
         *error.unwrap_or_else(|| panic!("{name}: no such error"))
     }
 }
 
-pub fn number<T: FromStr>(text: &str) -> T {
+pub(crate) fn number<T: FromStr>(text: &str) -> T {
     text.parse().unwrap_or_else(|_| panic!("{text}: not a number"))
 }
 
 /// `1,2,3`; nothing for the empty string.
-pub fn nodes(list: &str) -> Vec<NodeId> {
+pub(crate) fn nodes(list: &str) -> Vec<NodeId> {
     list.split(',').filter(|id| !id.is_empty()).map(|id| NodeId(number(id))).collect()
 }
 
 /// `12s`, `1.125s`, `300ms`, `50us`.
-pub fn duration(text: &str) -> Micros {
+pub(crate) fn duration(text: &str) -> Micros {
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     let unit = match &text[digits.len()..] {
         "us" => 1.0,
@@ -137,7 +137,7 @@ pub fn duration(text: &str) -> Micros {
 }
 
 /// A setting's value as the number for its field: `on`, a number, or a time with its unit.
-pub fn amount(value: &str) -> u64 {
+pub(crate) fn amount(value: &str) -> u64 {
     match value {
         "true" | "on" => 1,
         "false" | "off" => 0,
@@ -146,6 +146,6 @@ pub fn amount(value: &str) -> u64 {
 }
 
 /// Sets the field of a setting that a script names.
-pub fn set(field: Option<&mut dyn Setting>, key: &str, value: &str) {
+pub(crate) fn set(field: Option<&mut dyn Setting>, key: &str, value: &str) {
     assert!(field.is_some_and(|field| field.set(amount(value))), "{key}: no such setting");
 }

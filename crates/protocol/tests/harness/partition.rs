@@ -29,14 +29,14 @@ use highwater_protocol::{
 const ME: NodeId = NodeId(1);
 
 /// A partition led by broker 1, and what that broker knows.
-pub struct Leader {
+pub(crate) struct Leader {
     partition: Partition,
     image: MetadataImage,
     now: Time,
     proposal: Option<AlterPartition>,
 }
 
-pub fn run(leader: &mut Option<Leader>, command: &Command) -> String {
+pub(crate) fn run(leader: &mut Option<Leader>, command: &Command) -> String {
     if command.name == "leader" {
         *leader = Some(Leader::new());
     }

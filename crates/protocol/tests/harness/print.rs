@@ -24,7 +24,7 @@ const TRANSPARENT: [&str; 13] = [
 /// `Refused { partition: PartitionId(0), first: 7, error: RequestTimedOut }` as
 /// `Refused(partition 0, first 7, error REQUEST_TIMED_OUT)`. Fields that hold nothing are left out:
 /// `None`, `false`, -1, an empty list, and what a batch outside of transactions has.
-pub fn plain(value: &impl Debug) -> String {
+pub(crate) fn plain(value: &impl Debug) -> String {
     read(&mut format!("{value:?}").as_str())
 }
 
@@ -79,7 +79,7 @@ fn list(nodes: &[NodeId]) -> String {
 }
 
 /// A registration in one line, leaving out what is empty.
-pub fn partition(p: &PartitionRegistration) -> String {
+pub(crate) fn partition(p: &PartitionRegistration) -> String {
     let leader = p.leader.map_or("none".to_owned(), |leader| leader.to_string());
     let (le, pe, isr) = (p.leader_epoch, p.partition_epoch, list(&p.isr));
     let mut text = format!("leader={leader} le={le} pe={pe} isr={isr}");

@@ -7,7 +7,7 @@ use highwater_protocol::metadata::{BrokerRegistration, ConfigKey, ConfigResource
 use highwater_protocol::{Acks, NodeId, PartitionId, RecordBatch, TopicId};
 
 /// `all`, or a number of replicas.
-pub fn acks(text: &str) -> Acks {
+pub(crate) fn acks(text: &str) -> Acks {
     if text == "all" { Acks::All } else { Acks::replicas(number(text)) }
 }
 
@@ -17,7 +17,7 @@ pub fn acks(text: &str) -> Acks {
 /// - `reassign p0 1,2,4`, `reassign p0 cancel`
 /// - `config topic 0 KEY=VALUE`, `config cluster KEY=`, `config broker 1 KEY=VALUE`: no value
 ///   deletes
-pub fn administer(command: &Command) -> AdminRequest {
+pub(crate) fn administer(command: &Command) -> AdminRequest {
     match command.name.as_str() {
         "elect" => AdminRequest::ElectLeaders {
             election_type: match command.word(0) {
@@ -50,7 +50,7 @@ pub fn administer(command: &Command) -> AdminRequest {
 
 /// Asks for another topic: `replicas=1,2,3/2,3,1`, a list a partition, or `partitions=6
 /// replication-factor=3`; `topic.KEY=VALUE` are its settings.
-pub fn create_topic(command: &Command, known: &MetadataImage) -> NewTopic {
+pub(crate) fn create_topic(command: &Command, known: &MetadataImage) -> NewTopic {
     let topics = known.partitions.iter().flatten().map(|partition| partition.topic.0 + 1);
     let partitions = (known.partitions.len() as u16..).map(PartitionId);
     let lists = command.option("replicas").map(|lists| lists.split('/').map(nodes).collect());
@@ -78,7 +78,7 @@ fn config_key(name: &str) -> ConfigKey {
 }
 
 /// Switches some of `features` on or off, as `with=a,b without=c` says.
-pub fn switch(features: &mut Features, command: &Command) {
+pub(crate) fn switch(features: &mut Features, command: &Command) {
     for (key, names) in &command.options {
         if key == "with" || key == "without" {
             for name in names.split(',') {
@@ -90,7 +90,7 @@ pub fn switch(features: &mut Features, command: &Command) {
 }
 
 /// A broker that runs, with directories of these identities.
-pub fn registration(
+pub(crate) fn registration(
     broker: NodeId,
     directories: impl IntoIterator<Item = u32>,
 ) -> BrokerRegistration {
@@ -102,7 +102,7 @@ pub fn registration(
 }
 
 /// Records as a client sends them, without idempotence.
-pub fn batch(first_value: u64, count: u32) -> RecordBatch {
+pub(crate) fn batch(first_value: u64, count: u32) -> RecordBatch {
     RecordBatch {
         base_offset: -1,
         first_value,

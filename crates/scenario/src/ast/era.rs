@@ -22,7 +22,7 @@ pub struct Release {
 
 impl Release {
     /// Reads `4.3` or `4.0.1`.
-    pub fn parse(word: &str) -> Option<Release> {
+    pub(crate) fn parse(word: &str) -> Option<Release> {
         let parts: Vec<&str> = word.split('.').collect();
         let form = (2..=3).contains(&parts.len()) && parts.iter().all(|part| is_whole(part));
         let number = |at: usize| parts.get(at).map_or(Some(0), |part| part.parse().ok());

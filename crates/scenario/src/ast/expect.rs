@@ -131,7 +131,7 @@ pub enum Answer {
 
 impl Ask {
     /// When the answer is to be seen.
-    pub fn at(&self) -> Option<&Spanned<Duration>> {
+    pub(crate) fn at(&self) -> Option<&Spanned<Duration>> {
         match &self.answer {
             Answer::Text { at, .. } => at.as_ref(),
             Answer::Measured(expect) => expect.at.as_ref(),

@@ -31,7 +31,7 @@ impl Action {
         }
     }
 
-    pub fn settings(&self) -> &[Setting] {
+    pub(crate) fn settings(&self) -> &[Setting] {
         match self.bare() {
             Action::Roll { settings, .. }
             | Action::Restart { settings, .. }
@@ -47,7 +47,7 @@ impl Action {
     }
 
     /// Whether `for` goes with it: it is clear what undoes it.
-    pub fn can_end(&self) -> bool {
+    pub(crate) fn can_end(&self) -> bool {
         match self.bare() {
             Action::Process { verb, .. } => {
                 !matches!(verb, ProcessVerb::Wipe | ProcessVerb::Resume)
@@ -70,7 +70,7 @@ impl Action {
     }
 
     /// Whether `every` goes with it.
-    pub fn can_repeat(&self) -> bool {
+    pub(crate) fn can_repeat(&self) -> bool {
         !matches!(
             self.bare(),
             Action::CreateTopic(_)

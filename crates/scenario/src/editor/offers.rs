@@ -30,7 +30,7 @@ pub(super) struct Offers<'a> {
 const SECOND: u64 = 1_000_000;
 
 impl Offers<'_> {
-    pub fn of(&self, next: &Next) -> Vec<Offer> {
+    pub(crate) fn of(&self, next: &Next) -> Vec<Offer> {
         match next {
             Next::Word("process.time=") => self.keys_named(&["process.time"]),
             Next::Word(word) => self.words(&[word]),
@@ -42,7 +42,7 @@ impl Offers<'_> {
     }
 
     /// Whether the writer chooses this word freely, so that no start of it is unfinished.
-    pub fn is_invented(&self, next: &Next) -> bool {
+    pub(crate) fn is_invented(&self, next: &Next) -> bool {
         match next {
             Next::Wanted(Wanted::Name) => !["expect", "ask"].contains(&self.verb()),
             Next::Value(key) if ["topic", "input"].contains(&&**key) => false,

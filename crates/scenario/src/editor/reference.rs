@@ -8,7 +8,7 @@ use crate::keys::{self, Levels};
 use crate::parse::{ACTION_WORDS, STATEMENT_WORDS};
 
 /// A word, what it does, and for a setting its values and its default.
-pub type Entry = [String; 3];
+pub(crate) type Entry = [String; 3];
 
 /// The statements, the actions and what can be expected; then the settings that the script's
 /// release has, by the statement that takes them. Each list has the words that come before its own.

@@ -19,7 +19,7 @@ fn has(heading: &str, name: &str) -> bool {
 }
 
 /// Whether Kafka knows a setting of this name at `level`, used by the model or not.
-pub fn is_known_to_kafka(name: &str, level: Levels) -> bool {
+pub(crate) fn is_known_to_kafka(name: &str, level: Levels) -> bool {
     known_to_kafka(level).any(|known| known == name)
 }
 
@@ -68,7 +68,7 @@ pub fn of_librdkafka(name: &str) -> Option<Option<&'static str>> {
 
 /// A part of Kafka that isn't simulated, although it can decide what happens in a failure.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Unsimulated {
+pub(crate) enum Unsimulated {
     Groups,
     Roles,
     Transactions,
@@ -90,12 +90,12 @@ impl Unsimulated {
     ];
 
     /// The part that a setting belongs to; `None` if it is simulated or harmless.
-    pub fn of(name: &str) -> Option<Unsimulated> {
+    pub(crate) fn of(name: &str) -> Option<Unsimulated> {
         Self::ALL.into_iter().find(|(_, heading)| has(heading, name)).map(|(part, _)| part)
     }
 
     /// What a real cluster may do differently, as a clause.
-    pub fn consequence(self, texts: &Texts) -> &'static str {
+    fn consequence(self, texts: &Texts) -> &'static str {
         let t = texts.verdict;
         match self {
             Unsimulated::Groups => t.without_groups,

@@ -34,7 +34,7 @@ pub struct View {
 impl View {
     /// Reads what stands after the first `&`. Parts that are not understood are left out: a link
     /// of a newer version still opens.
-    pub fn parse(text: &str) -> View {
+    pub(crate) fn parse(text: &str) -> View {
         let mut view = View::default();
         for (key, value) in fields(text) {
             match key {

@@ -21,7 +21,7 @@ pub(super) struct LogDirs {
 }
 
 impl LogDirs {
-    pub fn note(&mut self, reads: &[Read], brokers: Range<usize>) {
+    pub(crate) fn note(&mut self, reads: &[Read], brokers: Range<usize>) {
         for read in reads {
             match (&read.value, read.key.name) {
                 (Typed::Names(names), "log.dirs") => {

@@ -28,25 +28,25 @@ pub(super) struct Cursor<'a> {
 
 impl<'a> Cursor<'a> {
     /// At the start of a line's tokens.
-    pub fn new(text: &'a str, tokens: &'a [Token], sink: &'a mut Sink) -> Cursor<'a> {
+    pub(crate) fn new(text: &'a str, tokens: &'a [Token], sink: &'a mut Sink) -> Cursor<'a> {
         Cursor { text, tokens, at: 0, sink, hopes: None, is_trial: false }
     }
 
     /// Notes what could come next, if the line ends here.
-    pub fn hope(&mut self, next: impl FnOnce() -> Next) {
+    pub(crate) fn hope(&mut self, next: impl FnOnce() -> Next) {
         if let Some(hopes) = self.hopes.as_mut().filter(|_| self.at == self.tokens.len()) {
             hopes.push(next());
         }
     }
 
     /// Of the next token; at the end of the line, of nothing.
-    pub fn next_span(&self) -> Span {
+    pub(crate) fn next_span(&self) -> Span {
         let end = self.tokens.last().map_or(0, |token| token.span.end as usize);
         self.peek().map_or(Span::new(end, end), |token| token.span)
     }
 
     /// Of all tokens that are left.
-    pub fn rest_span(&self) -> Span {
+    pub(crate) fn rest_span(&self) -> Span {
         self.tokens.last().map_or(Span::default(), |last| self.next_span().to(last.span))
     }
 
@@ -56,17 +56,17 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports that the words at `span` are written as `meant`, and gives up the line.
-    pub fn rephrase<T>(&mut self, span: Span, meant: String) -> Parse<T> {
+    pub(crate) fn rephrase<T>(&mut self, span: Span, meant: String) -> Parse<T> {
         self.fail(span, Problem::Rephrase { found: self.text_of(span), meant })
     }
 
-    pub fn fail<T>(&mut self, span: Span, problem: Problem) -> Parse<T> {
+    pub(crate) fn fail<T>(&mut self, span: Span, problem: Problem) -> Parse<T> {
         self.sink.report(span, problem);
         Err(Failed)
     }
 
     /// Reports that `wanted` was expected here, and gives up the line.
-    pub fn want<T>(&mut self, wanted: Wanted) -> Parse<T> {
+    pub(crate) fn want<T>(&mut self, wanted: Wanted) -> Parse<T> {
         match self.peek() {
             Some(token) if token.kind == TokenKind::UnclosedText => {
                 self.fail(token.span, Problem::UnclosedQuote)
@@ -80,7 +80,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reports that `wanted` was expected in place of what stands there.
-    pub fn wrong<T>(&mut self, span: Span, wanted: Wanted) -> Parse<T> {
+    pub(crate) fn wrong<T>(&mut self, span: Span, wanted: Wanted) -> Parse<T> {
         let found = self.text_of(span);
         let problem = match wanted {
             Wanted::Node if ["leader", "coordinator"].contains(&&*found) => {
@@ -96,59 +96,59 @@ impl<'a> Cursor<'a> {
         self.fail(span, problem)
     }
 
-    pub fn peek(&self) -> Option<Token> {
+    pub(crate) fn peek(&self) -> Option<Token> {
         self.tokens.get(self.at).copied()
     }
 
     /// The token `ahead` places on, if it is a word.
-    pub fn word_at(&self, ahead: usize) -> Option<&'a str> {
+    pub(crate) fn word_at(&self, ahead: usize) -> Option<&'a str> {
         let token = self.tokens.get(self.at + ahead)?;
         (token.kind == TokenKind::Word).then(|| &self.text[token.span.range()])
     }
 
-    pub fn peek_word(&self) -> Option<&'a str> {
+    pub(crate) fn peek_word(&self) -> Option<&'a str> {
         self.word_at(0)
     }
 
     /// Whether an arrow comes after the next token.
-    pub fn arrow_follows(&self) -> bool {
+    pub(crate) fn arrow_follows(&self) -> bool {
         self.tokens.get(self.at + 1).is_some_and(|token| token.kind == TokenKind::Arrow)
     }
 
     /// Whether a setting comes next, such as `acks=all`.
-    pub fn setting_follows(&self) -> bool {
+    pub(crate) fn setting_follows(&self) -> bool {
         let next = self.tokens.get(self.at + 1);
         self.peek_word().is_some() && next.is_some_and(|token| token.kind == TokenKind::Equals)
     }
 
     /// Whether the rest of the line compares something.
-    pub fn has_comparison(&self) -> bool {
+    pub(crate) fn has_comparison(&self) -> bool {
         let signs = [TokenKind::Equals, TokenKind::Comparison];
         self.tokens[self.at..].iter().any(|token| signs.contains(&token.kind))
     }
 
-    pub fn text_of(&self, span: Span) -> String {
+    pub(crate) fn text_of(&self, span: Span) -> String {
         self.text[span.range()].to_owned()
     }
 
-    pub fn eat(&mut self, kind: TokenKind) -> Option<Spanned<&'a str>> {
+    pub(crate) fn eat(&mut self, kind: TokenKind) -> Option<Spanned<&'a str>> {
         let token = self.peek().filter(|token| token.kind == kind)?;
         self.at += 1;
         Some(Spanned::new(&self.text[token.span.range()], token.span))
     }
 
     /// Takes a text in quotes, and gives it without them.
-    pub fn eat_quoted(&mut self) -> Option<Spanned<String>> {
+    pub(crate) fn eat_quoted(&mut self) -> Option<Spanned<String>> {
         Some(self.eat(TokenKind::Text)?.map(|text| text[1..text.len() - 1].to_owned()))
     }
 
     /// Takes the next token if it is the word `word`.
-    pub fn eat_word(&mut self, word: &'static str) -> bool {
+    pub(crate) fn eat_word(&mut self, word: &'static str) -> bool {
         self.eat_word_offered(word, true)
     }
 
     /// The same for a word that the editor offers only if `is_offered`.
-    pub fn eat_word_offered(&mut self, word: &'static str, is_offered: bool) -> bool {
+    pub(crate) fn eat_word_offered(&mut self, word: &'static str, is_offered: bool) -> bool {
         if is_offered {
             self.hope(|| Next::Word(word));
         }
@@ -158,12 +158,12 @@ impl<'a> Cursor<'a> {
     }
 
     /// Takes the word `word`, without which the line can't be read.
-    pub fn need(&mut self, word: &'static str, wanted: Wanted) -> Parse<()> {
+    pub(crate) fn need(&mut self, word: &'static str, wanted: Wanted) -> Parse<()> {
         if self.eat_word(word) { Ok(()) } else { self.want(wanted) }
     }
 
     /// Reads what follows the word `word`, if that comes next.
-    pub fn after<T>(
+    pub(crate) fn after<T>(
         &mut self,
         word: &'static str,
         read: fn(&mut Self) -> Parse<T>,
@@ -171,14 +171,14 @@ impl<'a> Cursor<'a> {
         if self.eat_word(word) { read(self).map(Some) } else { Ok(None) }
     }
 
-    pub fn word(&mut self, wanted: Wanted) -> Parse<Spanned<&'a str>> {
+    pub(crate) fn word(&mut self, wanted: Wanted) -> Parse<Spanned<&'a str>> {
         match self.eat(TokenKind::Word) {
             Some(word) => Ok(word),
             None => self.want(wanted),
         }
     }
 
-    pub fn read<T>(
+    pub(crate) fn read<T>(
         &mut self,
         wanted: Wanted,
         read: impl FnOnce(&str) -> Option<T>,
@@ -190,26 +190,26 @@ impl<'a> Cursor<'a> {
     }
 
     /// Takes a name: letters, digits, `.`, `_` and `-`.
-    pub fn name(&mut self, wanted: Wanted) -> Parse<Spanned<String>> {
+    pub(crate) fn name(&mut self, wanted: Wanted) -> Parse<Spanned<String>> {
         let legal = |c: char| c.is_alphanumeric() || "._-".contains(c);
         self.read(wanted, |word| word.chars().all(legal).then(|| word.to_owned()))
     }
 
     /// Takes the name of something that the script has.
-    pub fn name_of(&mut self, thing: Thing) -> Parse<Spanned<String>> {
+    pub(crate) fn name_of(&mut self, thing: Thing) -> Parse<Spanned<String>> {
         self.hope(|| Next::Name(thing));
         self.name(if thing == Thing::Topic { Wanted::Topic } else { Wanted::Name })
     }
 
-    pub fn number(&mut self) -> Parse<Spanned<u64>> {
+    pub(crate) fn number(&mut self) -> Parse<Spanned<u64>> {
         self.read(Wanted::Number, whole)
     }
 
-    pub fn broker_id(&mut self) -> Parse<Spanned<u16>> {
+    pub(crate) fn broker_id(&mut self) -> Parse<Spanned<u16>> {
         self.read(Wanted::BrokerId, whole)
     }
 
-    pub fn duration(&mut self) -> Parse<Spanned<Duration>> {
+    pub(crate) fn duration(&mut self) -> Parse<Spanned<Duration>> {
         let next = self.peek();
         match (self.peek_word(), next) {
             (Some(word), Some(token)) if word.starts_with(|c: char| c.is_ascii_digit()) => {
@@ -244,7 +244,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Takes `orders` or `orders/0`.
-    pub fn topic_ref(&mut self, wanted: Wanted) -> Parse<Spanned<TopicRef>> {
+    pub(crate) fn topic_ref(&mut self, wanted: Wanted) -> Parse<Spanned<TopicRef>> {
         self.read(wanted, |word| match word.split_once('/') {
             Some((topic, partition)) => {
                 Some(TopicRef { topic: topic.to_owned(), partition: Some(whole(partition)?) })
@@ -253,7 +253,7 @@ impl<'a> Cursor<'a> {
         })
     }
 
-    pub fn settings(&mut self) -> Parse<Vec<Setting>> {
+    pub(crate) fn settings(&mut self) -> Parse<Vec<Setting>> {
         let mut settings = Vec::new();
         while self.setting_follows() {
             let key = self.word(Wanted::Key)?.map(str::to_owned);
@@ -291,7 +291,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    pub fn value(&mut self) -> Parse<Spanned<Value>> {
+    pub(crate) fn value(&mut self) -> Parse<Spanned<Value>> {
         if let Some(text) = self.eat_quoted() {
             return Ok(text.map(Value::Word));
         }
@@ -335,7 +335,7 @@ impl<'a> Cursor<'a> {
         self.fail(open, Problem::UnclosedBracket)
     }
 
-    pub fn finish(&mut self) -> Parse<()> {
+    pub(crate) fn finish(&mut self) -> Parse<()> {
         let Some(token) = self.peek() else { return Ok(()) };
         if token.kind == TokenKind::UnclosedText {
             return self.fail(token.span, Problem::UnclosedQuote);

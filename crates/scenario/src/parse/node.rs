@@ -45,7 +45,7 @@ impl Cursor<'_> {
     }
 
     /// Takes `2`, `1..3` or a list of those.
-    pub fn ids(&mut self) -> Parse<Spanned<Ids>> {
+    pub(crate) fn ids(&mut self) -> Parse<Spanned<Ids>> {
         let first = self.read(Wanted::BrokerIds, run)?;
         let (mut runs, mut span) = (vec![first.value], first.span);
         while self.eat_joint("broker") {
@@ -57,7 +57,7 @@ impl Cursor<'_> {
     }
 
     /// The same if a number comes next.
-    pub fn ids_if_any(&mut self) -> Parse<Option<Spanned<Ids>>> {
+    pub(crate) fn ids_if_any(&mut self) -> Parse<Option<Spanned<Ids>>> {
         self.hope(|| Next::Name(Thing::Controller));
         if self.peek_word().is_some_and(is_number) { self.ids().map(Some) } else { Ok(None) }
     }
@@ -82,7 +82,7 @@ impl Cursor<'_> {
     }
 
     /// Takes a node, such as `broker 2`, `leader of orders/0`, `rack a` or `consumer audit`.
-    pub fn node(&mut self) -> Parse<Spanned<NodeRef>> {
+    pub(crate) fn node(&mut self) -> Parse<Spanned<NodeRef>> {
         if self.peek_word() == Some("the") && self.word_at(1).is_some() {
             self.eat_word("the");
         }
@@ -132,12 +132,12 @@ impl Cursor<'_> {
         Ok(Spanned::new(NodeRef::Coordinator(name.clone()), name.span))
     }
 
-    pub fn link(&mut self) -> Parse<LinkRef> {
+    pub(crate) fn link(&mut self) -> Parse<LinkRef> {
         let from = self.node()?;
         self.link_from(from)
     }
 
-    pub fn link_from(&mut self, from: Spanned<NodeRef>) -> Parse<LinkRef> {
+    pub(crate) fn link_from(&mut self, from: Spanned<NodeRef>) -> Parse<LinkRef> {
         let Some(arrow) = self.eat(TokenKind::Arrow) else { return self.want(Wanted::Arrow) };
         let to = self.node()?;
         Ok(LinkRef { from, to, both: arrow.value == "<->" })

@@ -9,7 +9,7 @@ use std::ops::Range;
 const QUOTES: [&str; 9] = ["\\\\\\\"", "\\\"", "\\'", "&quot;", "\"\"", "''", "\"", "'", "“"];
 
 /// The values of secret options. One that goes on in the next line has a range in each.
-pub fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
+pub(crate) fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
     let parts = entries(text, scope);
     let flat = flattened(text, &parts);
     let (mut found, mut done) = (Vec::new(), 0);

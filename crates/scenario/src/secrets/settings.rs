@@ -20,7 +20,7 @@ const REQUESTS: &str = "ADD ALLOCATE ALTER API ASSIGN BEGIN BROKER CONSUMER CONT
     STOP STREAMS SYNC TXN UNREGISTER UPDATE VOTE WRITE";
 const SIGNS: [&str; 9] = ["=>", ":=", "=", "＝", ":", ">", "(", ",", "value="];
 
-pub fn is_secret_name(name: &str, scope: Scope) -> bool {
+pub(crate) fn is_secret_name(name: &str, scope: Scope) -> bool {
     let letters = name.replace(|c: char| !c.is_ascii_alphabetic(), "").to_ascii_lowercase();
     // Java's constants end with `_CONFIG`.
     let stem = letters.strip_suffix("config").unwrap_or(&letters);
@@ -32,7 +32,7 @@ pub fn is_secret_name(name: &str, scope: Scope) -> bool {
 }
 
 /// In `expect records lost of reset-password = 0`, the sign sets nothing.
-pub fn compares(text: &str) -> bool {
+pub(crate) fn compares(text: &str) -> bool {
     let text = text.trim_start_matches(['#', ' ']);
     first_word(text) == "expect" || first_word(text) == "ask" && text.contains('"')
 }
@@ -49,7 +49,7 @@ fn names(text: &str) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// The values of secret settings.
-pub fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
+pub(crate) fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
     let (mut found, compares) = (Vec::<Range<usize>>::new(), compares(text));
     let is_jaas = text.contains("LoginModule") || text.trim_end().ends_with(';');
     for range in names(text).filter(|_| !compares) {
@@ -65,7 +65,7 @@ pub fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
 }
 
 /// The signs after a secret's name, if a line ends with both and has no value yet.
-pub fn ends_with_name(line: &str, scope: Scope) -> Option<&str> {
+pub(crate) fn ends_with_name(line: &str, scope: Scope) -> Option<&str> {
     let line = line.strip_suffix("</name>").unwrap_or(line).trim_end_matches(['-', '+']);
     let name = names(line).last()?;
     let (before, rest) =

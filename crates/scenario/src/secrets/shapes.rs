@@ -8,13 +8,13 @@ const PREFIXES: &str = "AKIA ASIA AIza AVNS_ LTAI ghp_ gho_ ghs_ ghu_ ghr_ githu
     xoxb- xoxp- xoxa- sk- sk_live_ rk_live_ npm_ hf_ hvs. dckr_pat_ ya29. cflt eyJ $2a$ $2b$ $2y$";
 
 /// Whether a private key in PEM begins in this line, and goes on in the next.
-pub fn begins_key(line: &str) -> bool {
+pub(crate) fn begins_key(line: &str) -> bool {
     line.contains("-----BEGIN") && line.contains(KEY_HEADER_END) && !line.contains("-----END")
 }
 
 const KEY_HEADER_END: &str = "PRIVATE KEY-----";
 
-pub fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
+pub(crate) fn find(text: &str, scope: Scope) -> Vec<Range<usize>> {
     let (mut found, mut at, mut before) = (Vec::from_iter(key(text)), 0, ["", ""]);
     let is_curl = text.contains("curl ");
     for piece in text.split_inclusive(is_between) {
@@ -65,7 +65,7 @@ fn login(text: &str, start: usize) -> Option<Range<usize>> {
     Some(start + login.find(':')? + 1..start + login.len())
 }
 
-pub fn is_base64(c: char) -> bool {
+pub(crate) fn is_base64(c: char) -> bool {
     c.is_ascii_alphanumeric() || "+/=".contains(c)
 }
 

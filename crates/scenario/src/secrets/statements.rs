@@ -5,7 +5,7 @@ use crate::keys;
 use crate::lex::{Token, TokenKind, lex};
 use std::ops::Range;
 
-pub fn find(line: &str) -> Vec<Range<usize>> {
+pub(crate) fn find(line: &str) -> Vec<Range<usize>> {
     let (tokens, mut found) = (lex(line, 0), Vec::<Range<usize>>::new());
     let mut done = 0;
     for (index, token) in tokens.iter().enumerate() {
@@ -47,7 +47,7 @@ pub fn find(line: &str) -> Vec<Range<usize>> {
 }
 
 /// The words of a statement that is a note, also if they have quotes of their own or lack the last.
-pub fn note(line: &str) -> Option<Range<usize>> {
+pub(crate) fn note(line: &str) -> Option<Range<usize>> {
     let (before, rest) = line[..comment_at(line)].split_once('"')?;
     let start = before.len() + 1;
     let end = start + rest.rfind('"').unwrap_or(rest.len());

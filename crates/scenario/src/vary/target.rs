@@ -54,7 +54,7 @@ pub(super) fn faults(text: &str, script: &Script) -> Vec<Fault> {
 }
 
 impl Target {
-    pub fn find(text: &str, compiled: &Compiled, name: &str) -> Result<Target, Problem> {
+    pub(crate) fn find(text: &str, compiled: &Compiled, name: &str) -> Result<Target, Problem> {
         let plan = compiled.plan.as_ref().ok_or(Problem::Errors)?;
         if name == "for" || name.starts_with("for@") {
             let all = faults(text, &compiled.script);
@@ -77,7 +77,7 @@ impl Target {
     }
 
     /// The values to try if nobody names any.
-    pub fn usual(&self) -> String {
+    pub(crate) fn usual(&self) -> String {
         use Target::{Cluster, Consumers, Producers, Topics};
         match self {
             Target::Length(_) => "1s,2s,5s,10s,20s,40s".to_owned(),
@@ -95,7 +95,7 @@ impl Target {
     }
 
     /// `None` if the value can't be written. A value that Kafka refuses gives a script with errors.
-    pub fn with_value(&self, text: &str, value: &str) -> Option<String> {
+    pub(crate) fn with_value(&self, text: &str, value: &str) -> Option<String> {
         type Set = fn(&str, &str, &str, &str) -> String;
         let each = |set: Set, key, names: &[String]| {
             names.iter().fold(text.to_owned(), |text, name| set(&text, name, key, value))

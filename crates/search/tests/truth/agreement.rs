@@ -22,7 +22,7 @@ fn stated(verdict: &Verdict, kind: HarmKind) -> Option<u64> {
     .max()
 }
 
-pub fn figures(case: &Case, claims: &mut Claims) {
+pub(crate) fn figures(case: &Case, claims: &mut Claims) {
     let (verdict, figures) = (case.verdict(), Figures::of(&case.run));
     let advised = |kind| {
         let harms = figures.harms().into_iter().filter(move |harm| harm.kind == kind);

@@ -91,7 +91,7 @@ fn has_read(
     Some(seen[..seen.partition_point(|(at, _)| *at <= due)].iter().rev().any(is_past))
 }
 
-pub fn all_clear(script: &str, claims: &mut Claims) {
+pub(crate) fn all_clear(script: &str, claims: &mut Claims) {
     let schedule = highwater_scenario::compile(script).plan.expect("a valid script").schedule;
     let (end, readers) = (schedule.end, readers(&schedule));
     let mut run = Run::recording(schedule, Recording::Everything);

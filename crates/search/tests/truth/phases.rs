@@ -12,7 +12,7 @@ use highwater_sim::{Action, ActionKind, Process, Run, Schedule, TraceEvent};
 use super::{Case, Claims, Exception, finished, for_generated, scripts, with_exceptions};
 
 /// KRaft and ZooKeeper; with groups, transactions, an administrator or racks.
-pub fn any_script(seed: u64) -> String {
+pub(crate) fn any_script(seed: u64) -> String {
     match seed % 6 {
         0 => scripts::with_group(seed),
         1 => crate::transactions::script(seed, ""),
@@ -27,7 +27,7 @@ fn phases(run: &Run) -> Vec<(Outage, Vec<Phase>)> {
 }
 
 /// Whether a node has reported such an event by a time.
-pub fn reported(
+pub(crate) fn reported(
     run: &Run,
     (from, to): (Time, Time),
     is_it: impl Fn(NodeId, Event) -> bool,
@@ -39,7 +39,7 @@ pub fn reported(
 /// What the history and the script show of a wait. They don't have a node's private state, so some
 /// checks are only necessary conditions.
 #[expect(clippy::too_many_lines, reason = "a flat match over all waits")]
-pub fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> bool {
+pub(crate) fn agrees(run: &Run, partition: PartitionId, time: Time, wait: &Wait) -> bool {
     use WaitKind::*;
     let (history, schedule, node, peers) = (run.history(), run.schedule(), wait.node, &wait.peers);
     let id = wait.partition.unwrap_or(partition);

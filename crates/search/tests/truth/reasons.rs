@@ -265,7 +265,7 @@ impl Witness<'_> {
     }
 }
 
-pub fn statements(case: &Case, claims: &mut Claims) {
+pub(crate) fn statements(case: &Case, claims: &mut Claims) {
     let why = Why::new(&case.run);
     for subject in why.subjects() {
         let (witness, explanation) = (Witness { run: &case.run, subject }, why.explain(subject));

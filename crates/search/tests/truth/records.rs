@@ -35,7 +35,7 @@ fn repaired(case: &Case) -> Run {
     finished(schedule)
 }
 
-pub fn fates(case: &Case, claims: &mut Claims) {
+pub(crate) fn fates(case: &Case, claims: &mut Claims) {
     let repaired = repaired(case);
     let (now, later, repairs) = (case.run.outcome(), repaired.outcome(), repaired.repairs());
     let ledger = case.run.ledger();

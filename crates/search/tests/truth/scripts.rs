@@ -35,17 +35,17 @@ impl Dice {
     }
 }
 
-pub fn script(seed: u64) -> String {
+pub(crate) fn script(seed: u64) -> String {
     generate(seed, true)
 }
 
 /// The same script without its failures.
-pub fn healthy(seed: u64) -> String {
+pub(crate) fn healthy(seed: u64) -> String {
     generate(seed, false)
 }
 
 /// The same script with one consumer group whose members fail too, and sometimes with retention.
-pub fn with_group(seed: u64) -> String {
+pub(crate) fn with_group(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 1));
     let mut text = script(seed).replace("0.8.1\n", "2.0\n").replace("0.8.2\n", "3.0\n");
     if dice.one_in(8) {
@@ -75,12 +75,12 @@ pub fn with_group(seed: u64) -> String {
 }
 
 /// A script with a group, and with faults on roles, a repeated line, and a member that gets slow.
-pub fn with_roles(seed: u64) -> String {
+pub(crate) fn with_roles(seed: u64) -> String {
     add_roles(seed, with_group(seed))
 }
 
 /// Adds those lines to a script, as far as it has their targets.
-pub fn add_roles(seed: u64, mut text: String) -> String {
+pub(crate) fn add_roles(seed: u64, mut text: String) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 32));
     let has_group = text.contains("group.id=g");
     let is_coordinator = dice.between(0, 2) == 2 && has_group;
@@ -98,7 +98,7 @@ pub fn add_roles(seed: u64, mut text: String) -> String {
 }
 
 /// The same script with an administrator who moves replicas, changes settings and elects leaders.
-pub fn with_administrator(seed: u64) -> String {
+pub(crate) fn with_administrator(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 2));
     let mut text = script(seed).replace("0.8.1\n", "2.7\n");
     let plan = highwater_scenario::compile(&text).plan.expect("a valid script");
@@ -120,7 +120,7 @@ pub fn with_administrator(seed: u64) -> String {
 }
 
 /// The same script with its brokers in two racks, one of which fails.
-pub fn with_racks(seed: u64) -> String {
+pub(crate) fn with_racks(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 3));
     let text = script(seed).replace("0.8.1\n", "2.2\n").replace("0.8.2\n", "2.6\n");
     let mut text = text.replace("kafka 0.9\n", "kafka 3.1\n");
@@ -135,7 +135,7 @@ pub fn with_racks(seed: u64) -> String {
 }
 
 /// The same script with a transactional producer that may fail, and a reader of its records.
-pub fn with_transactions(seed: u64) -> String {
+pub(crate) fn with_transactions(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 16));
     let script = script(seed);
     let (release, rest) = script.split_once('\n').expect("the release comes first");
@@ -157,7 +157,7 @@ pub fn with_transactions(seed: u64) -> String {
 }
 
 /// The same script with a full disk, slow recovery or throttles.
-pub fn with_limits(seed: u64) -> String {
+pub(crate) fn with_limits(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 14));
     let mut text = script(seed).replace("0.8.1\n", "2.3\n").replace("0.8.2\n", "2.5\n");
     let (broker, at) = (dice.between(1, 2), dice.between(1_000, 25_000));
@@ -182,7 +182,7 @@ pub fn with_limits(seed: u64) -> String {
 }
 
 /// Producers with keys, and at times a limit that their batches exceed.
-pub fn with_keys(seed: u64) -> String {
+pub(crate) fn with_keys(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 15));
     let text = script(seed).replace(" rate=", &format!(" keys={} rate=", dice.between(1, 40)));
     let (at, limit) = (dice.between(1_000, 20_000), dice.of(&[90, 500, 50_000]));

@@ -16,7 +16,7 @@ use highwater_trials::pool;
 /// `why` ends with a line of so many words on how to get more.
 const FOOTER_WORDS: usize = 6;
 
-pub fn script(seed: u64) -> String {
+pub(crate) fn script(seed: u64) -> String {
     use scripts::*;
     let all = [script, with_group, with_racks, with_administrator, with_transactions, with_limits];
     all[seed as usize % all.len()](seed)

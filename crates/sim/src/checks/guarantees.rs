@@ -5,7 +5,7 @@ use highwater_protocol::config::Features;
 
 /// A guarantee: its id, a stable word for programs, and whether it is given where these rules are
 /// in force. Older generations give fewer. `explain` has the names for people.
-pub type Guarantee = (&'static str, &'static str, fn(&Features) -> bool);
+pub(crate) type Guarantee = (&'static str, &'static str, fn(&Features) -> bool);
 
 /// Every guarantee. No version of Kafka guarantees I12 (acks=1 survives) or I13 (what failed is not
 /// there): `crates/explain/tests/golden/world.txt` shows how they fail.
@@ -40,7 +40,7 @@ pub const GUARANTEES: [Guarantee; 25] = [
 ];
 
 /// The guarantees that concern only consumer groups.
-pub const GROUP_GUARANTEES: [Guarantee; 2] = [
+pub(crate) const GROUP_GUARANTEES: [Guarantee; 2] = [
     ("I26", "commit_durability", |f| is_lossless(f) && f.commits_wait_for_high_watermark),
     ("I27", "at_least_once", is_lossless),
 ];

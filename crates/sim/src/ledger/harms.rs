@@ -8,12 +8,13 @@ mod ranking;
 mod slow;
 mod throttled;
 
-pub use groups::{Failure, GroupHealth, Rewind, owner_at};
+pub use groups::{Failure, GroupHealth, owner_at};
 pub use impact::{Figure, Impact};
 pub use kind::{Aspect, Family, Kind, Owner, Severity, Unit};
 pub use operations::Operation;
 pub use ranking::Rank;
-pub use slow::{SLOW, slow_writes};
+pub use slow::SLOW;
+pub(crate) use slow::slow_writes;
 pub use throttled::Throttled;
 
 use impact::Impacts;
@@ -129,12 +130,12 @@ pub struct Part {
 }
 
 impl Part {
-    pub fn time(of: u16, partition: PartitionId, when: Interval) -> Part {
+    pub(crate) fn time(of: u16, partition: PartitionId, when: Interval) -> Part {
         Part { of, partition: Some(partition), when, offsets: None, amount: when.1.since(when.0).0 }
     }
 
     /// Harm that belongs to no particular time.
-    pub fn state(of: u16, partition: Option<PartitionId>, amount: u64) -> Part {
+    pub(crate) fn state(of: u16, partition: Option<PartitionId>, amount: u64) -> Part {
         Part { of, partition, when: (Time::ZERO, Time::NEVER), offsets: None, amount }
     }
 
@@ -152,7 +153,7 @@ impl Part {
 
 impl Harm {
     /// `None` without parts. Records that follow each other closely become one part.
-    pub fn new(kind: Kind, parts: impl IntoIterator<Item = Part>) -> Option<Harm> {
+    pub(crate) fn new(kind: Kind, parts: impl IntoIterator<Item = Part>) -> Option<Harm> {
         Harm::of_parts(kind, parts.into_iter().collect())
     }
 
@@ -173,7 +174,7 @@ impl Harm {
     }
 
     /// The parts of each producer, consumer or group.
-    pub fn by_owner(&self) -> impl DoubleEndedIterator<Item = &[Part]> {
+    pub(crate) fn by_owner(&self) -> impl DoubleEndedIterator<Item = &[Part]> {
         self.parts.chunk_by(|one, next| one.of == next.of)
     }
 
@@ -235,7 +236,7 @@ pub fn records(
 }
 
 /// The worst that became of a real program's records. It has the index after the producers'.
-pub fn of_program(run: &Run, ledger: &Ledger) -> Option<Harm> {
+fn of_program(run: &Run, ledger: &Ledger) -> Option<Harm> {
     let of = ledger.producers.len();
     [Kind::Lost, Kind::AtRisk, Kind::Exposed, Kind::Hanging].into_iter().find_map(|kind| {
         let own = ledger.program.runs.iter().filter(|it| kind.selects(run, of, it));

@@ -31,7 +31,7 @@ impl Outages {
     }
 
     /// Whether these outages of one partition say more than those of all partitions together.
-    pub fn exceed_whole(&self, own: &[Interval]) -> bool {
+    pub(crate) fn exceed_whole(&self, own: &[Interval]) -> bool {
         self.whole.is_empty() || total(own) > total(&self.whole) + DELAY
     }
 

@@ -254,7 +254,7 @@ impl Reading {
 
     /// When the group last went on at `offset` or later after having been before it, and the move
     /// that the member had made then.
-    pub fn passing(&self, offset: Offset) -> (Time, Move) {
+    pub(crate) fn passing(&self, offset: Offset) -> (Time, Move) {
         let moves = self.moves.iter().map(|start| (start.time, start.to, *start));
         let passes = self.passes.iter().map(|it| (it.times.0, it.offsets.0, self.moves[it.start]));
         let below = |(time, from, _): (Time, Offset, Move)| (from < offset).then_some(time);

@@ -313,7 +313,7 @@ fn fact(world: &World, node: NodeId, i: usize) -> (FactId, Fact) {
 }
 
 /// Whether an event is part of normal traffic. The history records those as series.
-pub fn is_routine(event: &Event) -> bool {
+pub(crate) fn is_routine(event: &Event) -> bool {
     matches!(
         event,
         Event::Appended { .. }

@@ -223,7 +223,7 @@ impl Series {
         })
     }
 
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let numbers = self.points.len() + self.falls.len();
         (numbers * size_of::<u32>() + self.blocks.len() * size_of::<Block>()) as u64
     }

@@ -51,7 +51,7 @@ impl Schedule {
     }
 
     /// Whether a member of this group writes an output.
-    pub fn has_output(&self, group: GroupId) -> bool {
+    pub(crate) fn has_output(&self, group: GroupId) -> bool {
         self.members(group).any(|(index, _)| self.output_of(index).is_some())
     }
 

@@ -54,7 +54,7 @@ impl Aimed {
     }
 
     /// Each role, with the broker that has it in the `resolved` form of this action.
-    pub fn roles_in(&self, resolved: &Action) -> Vec<(&Role, NodeId)> {
+    fn roles_in(&self, resolved: &Action) -> Vec<(&Role, NodeId)> {
         let mut action = resolved.clone();
         let places = self.holders.iter().zip(brokers_in(&mut action));
         places.filter_map(|(holder, node)| Some((&holder.as_ref()?.role, *node?))).collect()

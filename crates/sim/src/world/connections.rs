@@ -14,7 +14,7 @@ pub(crate) type ConnectionIndex = u32;
 pub(crate) const NO_CONNECTION: ConnectionIndex = ConnectionIndex::MAX;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Direction {
+pub(crate) enum Direction {
     /// From the end that opened the connection.
     Server = 0,
     /// From the end that accepted it.

@@ -17,7 +17,7 @@ const DELAY_MIN: Micros = Micros(1);
 /// Latencies and jitters, in microseconds, for which an arrival needs no special case.
 const USUAL: Range<u64> = 1..1 << 30;
 
-pub type LinkIndex = u32;
+pub(crate) type LinkIndex = u32;
 
 /// One direction between two hosts.
 #[derive(Clone, Debug)]
@@ -51,7 +51,7 @@ impl Line {
 }
 
 #[derive(Clone, Debug)]
-pub struct Network {
+pub(crate) struct Network {
     hosts: usize,
     /// By sender, then receiver. Copies share it, since it seldom changes.
     links: Rc<[Link]>,
@@ -64,7 +64,7 @@ pub struct Network {
 impl Network {
     /// Links between all hosts, as the environment defines them. `stream` gives each link its own
     /// random stream, so that adding or removing a node doesn't change the jitter of the others.
-    pub fn new(
+    pub(crate) fn new(
         hosts: usize,
         environment: &Environment,
         seed: u64,
@@ -87,7 +87,7 @@ impl Network {
     }
 
     /// Overrides a link's settings for the whole run.
-    pub fn set(&mut self, from: usize, to: usize, settings: &LinkSettings) {
+    pub(crate) fn set(&mut self, from: usize, to: usize, settings: &LinkSettings) {
         let link = self.link_mut(from, to);
         link.usual_latency = settings.latency.unwrap_or(link.usual_latency);
         link.latency = link.usual_latency;
@@ -95,14 +95,19 @@ impl Network {
         link.bandwidth = settings.bandwidth.or(link.bandwidth);
     }
 
-    pub fn link(&self, from: usize, to: usize) -> LinkIndex {
+    pub(crate) fn link(&self, from: usize, to: usize) -> LinkIndex {
         (from * self.hosts + to) as LinkIndex
     }
 
     /// When something sent at `now` arrives, if the link is not cut by then. `payload` is only
     /// called if the bandwidth is limited.
     #[inline(always)] // once for messages
-    pub fn arrival(&mut self, link: LinkIndex, now: Time, payload: impl FnOnce() -> u64) -> Time {
+    pub(crate) fn arrival(
+        &mut self,
+        link: LinkIndex,
+        now: Time,
+        payload: impl FnOnce() -> u64,
+    ) -> Time {
         let (link, line) = (&self.links[link as usize], &mut self.lines[link as usize]);
         let (latency, jitter_max) = (link.latency.0, link.jitter_max.0);
         if likely(link.bandwidth.is_none() && USUAL.contains(&latency))
@@ -139,7 +144,7 @@ impl Network {
     }
 
     /// Whether this link holds back messages that travel in this direction of their connection.
-    pub fn is_cut(&self, link: LinkIndex, direction: Direction) -> bool {
+    pub(crate) fn is_cut(&self, link: LinkIndex, direction: Direction) -> bool {
         unlikely(self.has_cuts) && self.links[link as usize].cut[direction as usize]
     }
 
@@ -149,13 +154,13 @@ impl Network {
         (link.latency, link.bandwidth)
     }
 
-    pub fn cut(&mut self, from: usize, to: usize) {
+    pub(crate) fn cut(&mut self, from: usize, to: usize) {
         self.set_cuts(from, to, [true; 2]);
     }
 
     /// Holds back or releases messages on this link that travel in this direction of their
     /// connection.
-    pub fn set_cut(&mut self, from: usize, to: usize, direction: Direction, cut: bool) {
+    pub(crate) fn set_cut(&mut self, from: usize, to: usize, direction: Direction, cut: bool) {
         let mut cuts = self.links[self.link(from, to) as usize].cut;
         cuts[direction as usize] = cut;
         self.set_cuts(from, to, cuts);
@@ -166,11 +171,11 @@ impl Network {
         self.has_cuts = cuts != [false; 2] || self.links.iter().any(|link| link.cut != [false; 2]);
     }
 
-    pub fn slow(&mut self, from: usize, to: usize, latency: Micros) {
+    pub(crate) fn slow(&mut self, from: usize, to: usize, latency: Micros) {
         self.link_mut(from, to).latency = latency;
     }
 
-    pub fn heal(&mut self, from: usize, to: usize) {
+    pub(crate) fn heal(&mut self, from: usize, to: usize) {
         self.set_cuts(from, to, [false; 2]);
         let link = self.link_mut(from, to);
         link.latency = link.usual_latency;

@@ -28,7 +28,7 @@ impl Rng {
         Rng(SplitMix64::new(mix(seed ^ mix(purpose ^ index.wrapping_mul(GAMMA)))))
     }
 
-    pub fn draw(&mut self) -> u64 {
+    pub(crate) fn draw(&mut self) -> u64 {
         self.0.next_u64()
     }
 

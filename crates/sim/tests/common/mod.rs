@@ -17,15 +17,15 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 
-pub const CONTROLLER: NodeId = NodeId(100);
+pub(crate) const CONTROLLER: NodeId = NodeId(100);
 
-pub fn ms(millis: u64) -> Time {
+pub(crate) fn ms(millis: u64) -> Time {
     Time::ZERO + Micros::from_millis(millis)
 }
 
 /// Brokers 1 to `brokers` with the topic `orders` of one partition, all replicas in order, and
 /// nothing that happens for ten seconds.
-pub fn cluster(brokers: u16) -> Schedule {
+pub(crate) fn cluster(brokers: u16) -> Schedule {
     let ids: Vec<NodeId> = (1..=brokers).map(NodeId).collect();
     Schedule {
         seed: 1,
@@ -47,7 +47,7 @@ pub fn cluster(brokers: u16) -> Schedule {
 }
 
 /// A topic with these replicas, a list a partition.
-pub fn topic(name: &str, lists: Vec<Vec<NodeId>>) -> TopicSpec {
+pub(crate) fn topic(name: &str, lists: Vec<Vec<NodeId>>) -> TopicSpec {
     TopicSpec {
         name: name.to_owned(),
         partitions: lists.len() as u16,
@@ -57,12 +57,12 @@ pub fn topic(name: &str, lists: Vec<Vec<NodeId>>) -> TopicSpec {
 }
 
 /// Sets `min.insync.replicas` of the first topic.
-pub fn min_insync_replicas(schedule: &mut Schedule, value: i64) {
+pub(crate) fn min_insync_replicas(schedule: &mut Schedule, value: i64) {
     schedule.topics[0].configs.push((ConfigKey::MinInsyncReplicas, value));
 }
 
 /// Adds a producer to the first topic, with its records per second, each in its own batch.
-pub fn produce(schedule: &mut Schedule, acks: Acks, per_second: u64) {
+pub(crate) fn produce(schedule: &mut Schedule, acks: Acks, per_second: u64) {
     let config = ProducerConfig {
         acks,
         enable_idempotence: acks == Acks::All,
@@ -82,7 +82,7 @@ pub fn produce(schedule: &mut Schedule, acks: Acks, per_second: u64) {
 }
 
 /// Adds a consumer of the first topic, from the beginning.
-pub fn consume(schedule: &mut Schedule) {
+pub(crate) fn consume(schedule: &mut Schedule) {
     let config = ConsumerConfig {
         auto_offset_reset: AutoOffsetReset::Earliest,
         ..ConsumerConfig::default()
@@ -96,31 +96,31 @@ pub fn consume(schedule: &mut Schedule) {
     });
 }
 
-pub fn at(schedule: &mut Schedule, millis: u64, action: Action) {
+pub(crate) fn at(schedule: &mut Schedule, millis: u64, action: Action) {
     schedule.actions.push(TimedAction { at: ms(millis), action });
     schedule.actions.sort_by_key(|timed| timed.at);
 }
 
-pub fn link(from: u16, to: u16, both: bool) -> LinkSpec {
+pub(crate) fn link(from: u16, to: u16, both: bool) -> LinkSpec {
     let end = |id| Endpoint::Node(NodeId(id));
     LinkSpec { from: end(from), to: end(to), both }
 }
 
 /// The whole run, with what is to be kept of it.
-pub fn recorded(schedule: &Schedule, recording: Recording) -> Run {
+pub(crate) fn recorded(schedule: &Schedule, recording: Recording) -> Run {
     let mut run = Run::recording(schedule.clone(), recording);
     run.finish();
     run
 }
 
 /// The whole run, with every fact.
-pub fn finished(schedule: Schedule) -> Run {
+pub(crate) fn finished(schedule: Schedule) -> Run {
     recorded(&schedule, Recording::Everything)
 }
 
 /// A run is a function of its schedule, whatever is kept of it, checked or not, and in slices of
 /// any size. Looking back shows what was.
-pub fn check_function(
+pub(crate) fn check_function(
     schedule: &Schedule,
     times: impl IntoIterator<Item = Time>,
 ) -> Result<(), TestCaseError> {
@@ -144,7 +144,7 @@ pub fn check_function(
 }
 
 /// Schedules of a strategy, always the same ones.
-pub fn samples(strategy: impl Strategy<Value = Schedule>) -> impl Iterator<Item = Schedule> {
+pub(crate) fn samples(strategy: impl Strategy<Value = Schedule>) -> impl Iterator<Item = Schedule> {
     let mut runner = TestRunner::deterministic();
     std::iter::repeat_with(move || {
         strategy.new_tree(&mut runner).expect("a schedule can be made").current()
@@ -152,7 +152,7 @@ pub fn samples(strategy: impl Strategy<Value = Schedule>) -> impl Iterator<Item 
 }
 
 /// What the nodes of a run told, and when.
-pub fn events(run: &Run) -> impl Iterator<Item = (Time, NodeId, Event)> {
+pub(crate) fn events(run: &Run) -> impl Iterator<Item = (Time, NodeId, Event)> {
     run.trace().facts.iter().filter_map(|(_, fact)| match fact.event {
         TraceEvent::Node(event) => Some((fact.time, fact.node, event)),
         TraceEvent::World(_) => None,

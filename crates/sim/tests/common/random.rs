@@ -9,14 +9,14 @@ use proptest::prelude::*;
 
 #[allow(dead_code)] // every test takes what it needs
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Weather {
+pub(crate) enum Weather {
     /// Processes come and go, links fail; no disk loses anything.
     Windy,
     /// Disks lose data too.
     Stormy,
 }
 
-pub fn schedules(weather: Weather) -> impl Strategy<Value = Schedule> {
+pub(crate) fn schedules(weather: Weather) -> impl Strategy<Value = Schedule> {
     let shape = (3..5_u16, 1..3_i64, 1..3_u16, any::<bool>(), any::<u64>());
     let trouble = (1_000..25_000_u64, 20..7_000_u64, troubles(weather));
     let troubles = prop::collection::vec(trouble, 0..12);

@@ -28,7 +28,7 @@ pub struct SearchOptions {
 }
 
 impl SearchOptions {
-    pub fn lang(&self) -> Lang {
+    pub(crate) fn lang(&self) -> Lang {
         language(self.lang.as_deref())
     }
 
@@ -36,7 +36,7 @@ impl SearchOptions {
     ///
     /// # Errors
     /// If the failures can't be read, or there is no schedule to try.
-    pub fn resolve(&self, script: &str) -> Result<Search, Refusal> {
+    pub(crate) fn resolve(&self, script: &str) -> Result<Search, Refusal> {
         let budget = self.faults.as_deref().unwrap_or(FAULTS).parse().map_err(Refusal::option)?;
         let schedules = schedules(self.schedules)?.unwrap_or(SCHEDULES);
         let script = if self.no_own_faults { &without_faults(script) } else { script };
@@ -57,7 +57,7 @@ pub struct PreventOptions {
 }
 
 impl PreventOptions {
-    pub fn schedules(&self) -> Result<Option<u64>, Refusal> {
+    pub(crate) fn schedules(&self) -> Result<Option<u64>, Refusal> {
         schedules(self.schedules)
     }
 }
@@ -104,7 +104,7 @@ pub struct SearchResult {
 }
 
 impl SearchResult {
-    pub fn new(searched: &Searched, lang: Lang) -> SearchResult {
+    pub(crate) fn new(searched: &Searched, lang: Lang) -> SearchResult {
         let link = |script| link::encode(script, &link::View::default()).ok();
         SearchResult {
             text: searched.sentences(lang),
@@ -131,7 +131,7 @@ pub struct Remedy {
 
 impl Remedy {
     /// The best come first.
-    pub fn all(remedies: &Remedies, script: &str, lang: Lang) -> Vec<Remedy> {
+    pub(crate) fn all(remedies: &Remedies, script: &str, lang: Lang) -> Vec<Remedy> {
         let all = remedies.tried.iter().zip(remedies.sentences(lang));
         all.map(|((trial, report), [text, result])| Remedy {
             text,
@@ -157,7 +157,7 @@ pub struct Moment {
 
 impl Moment {
     /// In order of time, up to the first after which the harm was certain.
-    pub fn all(odds: Option<&Odds>) -> Vec<Moment> {
+    pub(crate) fn all(odds: Option<&Odds>) -> Vec<Moment> {
         let Some(odds) = odds else { return Vec::new() };
         let all = odds.moments.iter().map(|moment| Moment {
             time_us: moment.time.0,

@@ -42,11 +42,11 @@ pub(super) fn grouped<T, E>(
 pub(super) struct Selection(Option<BTreeSet<PartitionId>>);
 
 impl Selection {
-    pub fn new(topics: Option<impl Iterator<Item = Named>>) -> Selection {
+    pub(crate) fn new(topics: Option<impl Iterator<Item = Named>>) -> Selection {
         Selection(topics.map(|all| ids(&Vec::from_iter(all)).collect()))
     }
 
-    pub fn has(&self, id: PartitionId) -> bool {
+    pub(crate) fn has(&self, id: PartitionId) -> bool {
         self.0.as_ref().is_none_or(|all| all.contains(&id))
     }
 }

@@ -62,7 +62,7 @@ pub(super) struct Wanted<'a> {
 }
 
 impl Wanted<'_> {
-    pub fn refusal(&self, state: &mut State, error: ErrorCode) -> Refusal {
+    pub(crate) fn refusal(&self, state: &mut State, error: ErrorCode) -> Refusal {
         let image = state.run.metadata();
         let why = match error {
             ErrorCode::PolicyViolation if image.has_room(self.count) => {

@@ -11,9 +11,9 @@ const TOPICS: [&str; 6] =
     ["orders", "orders", "orders", "new", "__consumer_offsets", "__transaction_state"];
 
 /// A setting: the kind of what has it, and its name.
-pub type Setting = (i8, String);
+pub(crate) type Setting = (i8, String);
 
-pub fn any(dice: &mut Dice, settings: &[Setting]) -> Bytes {
+pub(crate) fn any(dice: &mut Dice, settings: &[Setting]) -> Bytes {
     let topic = dice.pick(&TOPICS);
     match dice.below(24) {
         0 => frame(5, &samples::delete(topic, 5)),

@@ -4,11 +4,11 @@ use bytes::{BufMut, Bytes};
 use std::io::Write;
 
 /// The time of day at which a probe begins, in milliseconds since 1970.
-pub const TODAY: i64 = 1_800_000_000_000;
+pub(crate) const TODAY: i64 = 1_800_000_000_000;
 
 /// Equal records without headers.
 #[derive(Clone, Copy)]
-pub struct Records {
+pub(crate) struct Records {
     pub count: i32,
     /// The count in the header.
     pub claimed: i32,
@@ -39,7 +39,7 @@ fn field(out: &mut Vec<u8>, bytes: Option<&[u8]>) {
 }
 
 impl Records {
-    pub const fn of(count: i32) -> Records {
+    pub(crate) const fn of(count: i32) -> Records {
         Records {
             count,
             claimed: count,
@@ -53,7 +53,7 @@ impl Records {
         }
     }
 
-    pub fn gzip(self) -> Records {
+    pub(crate) fn gzip(self) -> Records {
         let compress = |plain: &[u8]| {
             let mut encoder = flate2::write::GzEncoder::new(Vec::new(), Default::default());
             encoder.write_all(plain).and_then(|()| encoder.finish()).expect("it is in memory")
@@ -61,7 +61,7 @@ impl Records {
         Records { attributes: 1, compress, ..self }
     }
 
-    pub fn bytes(self) -> Bytes {
+    pub(crate) fn bytes(self) -> Bytes {
         let mut plain = Vec::new();
         for index in 0..i64::from(self.count) {
             let mut record = vec![0];

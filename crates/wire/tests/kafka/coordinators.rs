@@ -8,7 +8,7 @@ use kafka_protocol::messages::*;
 use kafka_protocol::protocol::StrBytes;
 use serde_json::{Value, json};
 
-pub const PARTS: [fn(&mut Probe) -> Value; 4] = [joins, members, commits, transactions];
+pub(crate) const PARTS: [fn(&mut Probe) -> Value; 4] = [joins, members, commits, transactions];
 
 /// A new group.
 struct Group<'a>(&'a mut Probe, GroupId);

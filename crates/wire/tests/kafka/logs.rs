@@ -7,7 +7,7 @@ use kafka_protocol::messages::fetch_response::PartitionData;
 use kafka_protocol::messages::*;
 use serde_json::{Value, json};
 
-pub const PARTS: [fn(&mut Probe) -> Value; 9] =
+pub(crate) const PARTS: [fn(&mut Probe) -> Value; 9] =
     [batches, limits, sequences, fetches, offsets, settings, topics, timestamps, retention];
 
 const ONE: Records = Records::of(1);

@@ -11,50 +11,50 @@ use kafka_protocol::messages::*;
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
-pub struct Probe {
+pub(crate) struct Probe {
     pub bench: Bench,
     pub topic: TopicName,
     names: u32,
 }
 
-pub fn text(text: &str) -> StrBytes {
+pub(crate) fn text(text: &str) -> StrBytes {
     text.to_owned().into()
 }
 
 impl Probe {
-    pub fn new(script: &str) -> Probe {
+    pub(crate) fn new(script: &str) -> Probe {
         let mut bench = Bench::new(script);
         bench.cluster.set_clock(TODAY * 1_000);
         Probe { bench, topic: TOPIC, names: 0 }
     }
 
     /// The time of day.
-    pub fn now(&self) -> i64 {
+    pub(crate) fn now(&self) -> i64 {
         TODAY + self.bench.cluster.run().now().0 as i64 / 1_000
     }
 
-    pub fn new_name(&mut self) -> StrBytes {
+    pub(crate) fn new_name(&mut self) -> StrBytes {
         self.names += 1;
         format!("name-{}", self.names).into()
     }
 
-    pub fn on(&mut self, topic: &str) -> &mut Probe {
+    pub(crate) fn on(&mut self, topic: &str) -> &mut Probe {
         self.topic = TopicName(text(topic));
         self
     }
 
-    pub fn on_new_name(&mut self) -> &mut Probe {
+    pub(crate) fn on_new_name(&mut self) -> &mut Probe {
         self.topic = TopicName(self.new_name());
         self
     }
 
     /// Goes on with a new topic of one partition.
-    pub fn fresh(&mut self, settings: &str) -> &mut Probe {
+    pub(crate) fn fresh(&mut self, settings: &str) -> &mut Probe {
         assert_eq!(self.on_new_name().create(settings, 1, 1), 0, "{settings}");
         self
     }
 
-    pub fn create(&mut self, settings: &str, partitions: i32, factor: i16) -> i16 {
+    pub(crate) fn create(&mut self, settings: &str, partitions: i32, factor: i16) -> i16 {
         use create_topics_request::CreatableTopicConfig;
         let configs =
             settings.split(' ').filter_map(|it| it.split_once('=')).map(|(key, value)| {
@@ -69,7 +69,7 @@ impl Probe {
         error
     }
 
-    pub fn produce(
+    pub(crate) fn produce(
         &mut self,
         batch: Bytes,
         change: impl FnOnce(&mut ProduceRequest),
@@ -80,15 +80,15 @@ impl Probe {
         self.bench.ask(1, 7, &request).responses.remove(0).partition_responses.remove(0)
     }
 
-    pub fn write(&mut self, records: Records) -> PartitionProduceResponse {
+    pub(crate) fn write(&mut self, records: Records) -> PartitionProduceResponse {
         self.produce(records.bytes(), |_| ())
     }
 
-    pub fn error(&mut self, records: Records) -> i16 {
+    pub(crate) fn error(&mut self, records: Records) -> i16 {
         self.write(records).error_code
     }
 
-    pub fn fetch(
+    pub(crate) fn fetch(
         &mut self,
         offset: i64,
         change: impl FnOnce(&mut FetchRequest),
@@ -99,19 +99,19 @@ impl Probe {
         self.bench.ask(1, 11, &request).responses.into_iter().flat_map(|it| it.partitions).collect()
     }
 
-    pub fn read(&mut self, offset: i64) -> PartitionData {
+    pub(crate) fn read(&mut self, offset: i64) -> PartitionData {
         self.fetch(offset, |_| ()).remove(0)
     }
 
     /// The error, the timestamp, the offset and its epoch.
-    pub fn offset(&mut self, time: i64, isolation: i8) -> (i16, i64, i64, i32) {
+    pub(crate) fn offset(&mut self, time: i64, isolation: i8) -> (i16, i64, i64, i32) {
         let mut request = samples::list_offsets(time).with_isolation_level(isolation);
         request.topics[0].name = self.topic.clone();
         let own = self.bench.ask(1, 5, &request).topics.remove(0).partitions.remove(0);
         (own.error_code, own.timestamp, own.offset, own.leader_epoch)
     }
 
-    pub fn log_start(&mut self) -> i64 {
+    pub(crate) fn log_start(&mut self) -> i64 {
         self.offset(-2, 0).2
     }
 }

@@ -10,7 +10,12 @@ use kafka_protocol::messages::describe_configs_response::{
 };
 
 impl Probe {
-    pub fn describe(&mut self, of: Resource, keys: &str, version: i16) -> DescribeConfigsResult {
+    pub(crate) fn describe(
+        &mut self,
+        of: Resource,
+        keys: &str,
+        version: i16,
+    ) -> DescribeConfigsResult {
         let resource = with!(DescribeConfigsResource {
             resource_type: of.0,
             resource_name: of.1,
@@ -21,7 +26,7 @@ impl Probe {
     }
 
     /// The lines of the answer.
-    pub fn command(&mut self, line: &str) -> Vec<String> {
+    pub(crate) fn command(&mut self, line: &str) -> Vec<String> {
         let mut words = line.splitn(3, ' ');
         let [verb, target, rest] = [(); 3].map(|()| words.next().unwrap_or_default());
         let (kind, name) = target.split_once(':').unwrap_or(("topic", target));
@@ -50,7 +55,7 @@ impl Probe {
         vec![format!("error {error}")]
     }
 
-    pub fn alter(&mut self, change: &str) {
+    pub(crate) fn alter(&mut self, change: &str) {
         assert_eq!(self.command(&format!("alter {change}")), ["error 0"], "{change}");
     }
 }

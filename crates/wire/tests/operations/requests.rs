@@ -4,17 +4,17 @@ use crate::frames::{Sample, sample};
 use crate::samples::{TOPIC, TRANSACTION, with};
 use kafka_protocol::messages::*;
 
-pub const PREFERRED: i8 = 0;
-pub const UNCLEAN: i8 = 1;
+pub(crate) const PREFERRED: i8 = 0;
+pub(crate) const UNCLEAN: i8 = 1;
 
-pub fn elect(kind: i8, numbers: Option<&[i32]>) -> ElectLeadersRequest {
+pub(crate) fn elect(kind: i8, numbers: Option<&[i32]>) -> ElectLeadersRequest {
     use elect_leaders_request::TopicPartitions;
     let topics =
         numbers.map(|all| vec![with!(TopicPartitions { topic: TOPIC, partitions: all.to_vec() })]);
     with!(ElectLeadersRequest { election_type: kind, topic_partitions: topics })
 }
 
-pub fn reassign(target: Option<&[i32]>) -> AlterPartitionReassignmentsRequest {
+pub(crate) fn reassign(target: Option<&[i32]>) -> AlterPartitionReassignmentsRequest {
     use alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
     let replicas = target.map(|all| all.iter().copied().map(BrokerId).collect());
     let partitions = vec![with!(ReassignablePartition { replicas: replicas })];
@@ -22,7 +22,7 @@ pub fn reassign(target: Option<&[i32]>) -> AlterPartitionReassignmentsRequest {
     with!(AlterPartitionReassignmentsRequest { topics: vec![topic] })
 }
 
-pub fn quorum() -> DescribeQuorumRequest {
+pub(crate) fn quorum() -> DescribeQuorumRequest {
     let topic = with!(describe_quorum_request::TopicData {
         topic_name: TopicName("__cluster_metadata".into()),
         partitions: vec![Default::default()],
@@ -30,31 +30,31 @@ pub fn quorum() -> DescribeQuorumRequest {
     with!(DescribeQuorumRequest { topics: vec![topic] })
 }
 
-pub fn log_dirs() -> DescribeLogDirsRequest {
+pub(crate) fn log_dirs() -> DescribeLogDirsRequest {
     use describe_log_dirs_request::DescribableLogDirTopic;
     let topic = with!(DescribableLogDirTopic { topic: TOPIC, partitions: vec![0] });
     with!(DescribeLogDirsRequest { topics: Some(vec![topic]) })
 }
 
-pub fn place(path: &str) -> AlterReplicaLogDirsRequest {
+pub(crate) fn place(path: &str) -> AlterReplicaLogDirsRequest {
     use alter_replica_log_dirs_request::{AlterReplicaLogDir, AlterReplicaLogDirTopic};
     let topic = with!(AlterReplicaLogDirTopic { name: TOPIC, partitions: vec![0] });
     let dir = with!(AlterReplicaLogDir { path: path.to_owned().into(), topics: vec![topic] });
     with!(AlterReplicaLogDirsRequest { dirs: vec![dir] })
 }
 
-pub fn producers() -> DescribeProducersRequest {
+pub(crate) fn producers() -> DescribeProducersRequest {
     use describe_producers_request::TopicRequest;
     let topic = with!(TopicRequest { name: TOPIC, partition_indexes: vec![0] });
     with!(DescribeProducersRequest { topics: vec![topic] })
 }
 
-pub fn transactions() -> DescribeTransactionsRequest {
+pub(crate) fn transactions() -> DescribeTransactionsRequest {
     let ids = vec![TRANSACTION, TransactionalId::default(), TransactionalId("unknown".into())];
     with!(DescribeTransactionsRequest { transactional_ids: ids })
 }
 
-pub fn abort((id, epoch): (i64, i16)) -> WriteTxnMarkersRequest {
+pub(crate) fn abort((id, epoch): (i64, i16)) -> WriteTxnMarkersRequest {
     use write_txn_markers_request::{WritableTxnMarker, WritableTxnMarkerTopic};
     let topic = with!(WritableTxnMarkerTopic { name: TOPIC, partition_indexes: vec![0] });
     let marker = with!(WritableTxnMarker {
@@ -65,7 +65,7 @@ pub fn abort((id, epoch): (i64, i16)) -> WriteTxnMarkersRequest {
     with!(WriteTxnMarkersRequest { markers: vec![marker] })
 }
 
-pub fn of_kind(key: ApiKey, version: i16) -> Sample {
+pub(crate) fn of_kind(key: ApiKey, version: i16) -> Sample {
     match key {
         ApiKey::ElectLeaders if version == 0 => sample(version, &elect(PREFERRED, None)),
         ApiKey::ElectLeaders => sample(version, &elect(UNCLEAN, Some(&[0, 1]))),

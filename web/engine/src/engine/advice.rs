@@ -9,7 +9,7 @@ use highwater_explain::counterfactual::{
 };
 
 #[derive(Default)]
-pub struct Advised {
+pub(crate) struct Advised {
     /// What is known about each harm, the worst first.
     pub advice: Vec<Advice>,
     pub tried: usize,
@@ -21,19 +21,19 @@ pub struct Advised {
 }
 
 impl Advised {
-    pub fn new(advisor: &Advisor, finished: bool) -> Advised {
+    pub(crate) fn new(advisor: &Advisor, finished: bool) -> Advised {
         let advice = advisor.advice().to_vec();
         let (tried, knows_fix) = (tried(&advice), finished || advisor.knows_first());
         Advised { tried, advice, knows_fix, advisor: Some(advisor.findings()), finished }
     }
 
     /// Whether the answer is to change nothing.
-    pub fn is_normal(&self) -> bool {
+    pub(crate) fn is_normal(&self) -> bool {
         self.advisor.as_ref().is_some_and(Advisor::is_normal)
     }
 
     /// Whether this script was tried against the harm at this index.
-    pub fn has_tried(&self, harm: usize, script: &str) -> bool {
+    pub(crate) fn has_tried(&self, harm: usize, script: &str) -> bool {
         let advice = self.advice.get(harm).into_iter();
         advice.flat_map(|own| own.singles.iter().chain(&own.pairs)).any(|it| it.script == script)
     }
@@ -42,29 +42,29 @@ impl Advised {
 impl Done {
     /// Whether anything happened that one would rather not have. Of a run that was cut short
     /// nothing can be said.
-    pub fn has_harms(&self) -> bool {
+    pub(crate) fn has_harms(&self) -> bool {
         self.cut_short.is_none() && !self.figures().harms().is_empty()
     }
 
-    pub fn advise(&self, script: &Script) -> Advisor {
+    pub(crate) fn advise(&self, script: &Script) -> Advisor {
         Advisor::from_reasons(script.text(), &self.plan, self.figures().clone(), &self.analysis())
     }
 
     /// The first advice, if one click can follow it.
-    pub fn fix(&self, advised: &Advised, lang: Lang) -> Option<Suggestion> {
+    pub(crate) fn fix(&self, advised: &Advised, lang: Lang) -> Option<Suggestion> {
         let (advice, trial) = advised.advisor.as_ref()?.first_fix()?;
         let harm = advised.advice.iter().position(|own| own.harm == advice.harm)?;
         Some(self.suggestion(harm, advice, trial, lang))
     }
 
     /// The first advice in words, once it is known.
-    pub fn first_advice(&self, advised: &Advised, lang: Lang) -> Option<String> {
+    pub(crate) fn first_advice(&self, advised: &Advised, lang: Lang) -> Option<String> {
         let advisor = advised.advisor.as_ref().filter(|_| advised.knows_fix)?;
         advisor.summary(&self.advice_writer(lang)).into_iter().next()
     }
 
     /// Each harm as text, with the changes tried against it, the best first.
-    pub fn harms(&self, advised: &Advised, lang: Lang) -> Vec<view::Harm> {
+    pub(crate) fn harms(&self, advised: &Advised, lang: Lang) -> Vec<view::Harm> {
         let writer = self.advice_writer(lang);
         let harm = |(place, others): (usize, usize)| {
             let advice = &advised.advice[place];
@@ -107,6 +107,6 @@ impl Done {
 }
 
 /// How many changes were tried.
-pub fn tried(advice: &[Advice]) -> usize {
+pub(crate) fn tried(advice: &[Advice]) -> usize {
     advice.iter().map(|advice| advice.singles.len() + advice.pairs.len()).sum()
 }

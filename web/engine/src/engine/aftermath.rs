@@ -9,7 +9,7 @@ use highwater_sim::pause::pause;
 use highwater_sim::{Run, Schedule, Series};
 
 /// A trial ends after so many events, which take a few seconds.
-pub const TRIAL_EVENTS_MAX: u64 = 3_000_000;
+pub(crate) const TRIAL_EVENTS_MAX: u64 = 3_000_000;
 /// It goes at most so far past the end of the run.
 const REACH: Micros = Micros::from_secs(1_800);
 /// How long it waits for work that has no timeout, such as a reassignment.
@@ -48,7 +48,7 @@ impl Trial {
 }
 
 /// The first instant from `from` on at which a broker is out of a partition's ISR.
-pub async fn leaves_isr(
+pub(crate) async fn leaves_isr(
     plan: &Plan,
     (id, broker): (PartitionId, NodeId),
     from: Time,
@@ -66,7 +66,7 @@ pub async fn leaves_isr(
 }
 
 /// A later end for the run, if it ends before the consequences of its actions do.
-pub async fn later_end(plan: &Plan) -> Option<Time> {
+pub(crate) async fn later_end(plan: &Plan) -> Option<Time> {
     let (schedule, end) = (&plan.schedule, plan.schedule.end);
     let mut next = end.max(schedule.actions.last().map(|it| it.at).max(last_join(schedule))?);
     let mut trial = Trial::new(plan);

@@ -17,39 +17,39 @@ use std::sync::Arc;
 const EVENTS_MAX: u64 = 10_000_000;
 const FEW_EVENTS_MAX: u64 = 1_000_000;
 
-pub type Inquiring = Task<Causes, ()>;
+pub(crate) type Inquiring = Task<Causes, ()>;
 
 impl Script {
-    pub fn is_run_by(&self, done: &Done) -> bool {
+    pub(crate) fn is_run_by(&self, done: &Done) -> bool {
         self.plan().is_some_and(|plan| Rc::ptr_eq(plan, &done.plan))
     }
 }
 
 impl Done {
-    pub fn inquire(&self, in_frame: bool) -> Inquiring {
+    pub(crate) fn inquire(&self, in_frame: bool) -> Inquiring {
         let is_brief = in_frame || self.cut_short == Some(CutShort::Reader);
         let inquiry = Inquiry::new(Some(&self.plan), &self.run, &self.assessment);
         let inquiry = inquiry.limited(if is_brief { FEW_EVENTS_MAX } else { EVENTS_MAX });
         Task::new((), |_| inquiry.causes())
     }
 
-    pub fn has_causes(&self) -> bool {
+    pub(crate) fn has_causes(&self) -> bool {
         self.analysis().causes().is_some()
     }
 
-    pub fn set_causes(&self, causes: Causes) {
+    pub(crate) fn set_causes(&self, causes: Causes) {
         self.analysis().reading().set_causes(Arc::new(causes));
         self.account.explain(&self.analysis().diagnosis());
         self.drawn.take();
     }
 
     /// Whether the reason for an event has to wait for the trials.
-    pub fn awaits_causes(&self, subject: &Subject) -> bool {
+    pub(crate) fn awaits_causes(&self, subject: &Subject) -> bool {
         !self.has_causes() && !subject.harms().is_empty()
     }
 
     /// The run's story, once the trials are done.
-    pub fn answer(&self, lang: Lang) -> Option<&Story> {
+    pub(crate) fn answer(&self, lang: Lang) -> Option<&Story> {
         let why = self.analysis();
         why.causes()?;
         Some(
@@ -58,11 +58,11 @@ impl Done {
         )
     }
 
-    pub fn deciding_setting(&self) -> Option<&'static str> {
+    pub(crate) fn deciding_setting(&self) -> Option<&'static str> {
         self.answer(Lang::En)?.setting
     }
 
-    pub fn roles(&self, lang: Lang) -> Vec<LineRole> {
+    pub(crate) fn roles(&self, lang: Lang) -> Vec<LineRole> {
         let t = highwater_words::texts(lang).cause;
         let marked = |(line, role)| {
             let (name, label) = match role {

@@ -18,7 +18,7 @@ pub struct Contrasted {
 }
 
 impl Contrasted {
-    pub fn new(number: u32, earlier: Shared<Done>, later: &Done) -> Contrasted {
+    pub(crate) fn new(number: u32, earlier: Shared<Done>, later: &Done) -> Contrasted {
         let contrast = Contrast::new(earlier.side(), later.side());
         let [before, after] =
             contrast.summaries.each_ref().map(|own| own.tally.amount(Measure::Latency));
@@ -29,7 +29,7 @@ impl Contrasted {
     }
 
     /// The only setting that has changed, before and after, as far as it fits on a button.
-    pub fn settings(&self) -> [Option<&str>; 2] {
+    pub(crate) fn settings(&self) -> [Option<&str>; 2] {
         match &self.contrast.changes[..] {
             [only] => only.cells.each_ref().map(|cell| short_setting(cell)),
             _ => [None; 2],
@@ -43,7 +43,7 @@ impl Done {
     }
 
     /// Calls `draw` with the earlier run and the wall clock, as far as there are any.
-    pub fn with_extras<T>(
+    pub(crate) fn with_extras<T>(
         &self,
         beside: Option<&Contrasted>,
         lang: Lang,
@@ -61,7 +61,7 @@ impl Done {
     }
 
     /// An instant by the wall clock, in the replay of an incident.
-    pub fn wall_time(&self, time: Time) -> Option<String> {
+    pub(crate) fn wall_time(&self, time: Time) -> Option<String> {
         Some(time_of_day(self.wall.as_ref()?.at(time), 1_000))
     }
 }

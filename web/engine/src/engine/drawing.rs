@@ -10,17 +10,17 @@ use highwater_protocol::Time;
 use std::rc::Rc;
 
 /// The partitions, window, size and language of a picture.
-pub type Subject = (Shown, (Time, Time), Size, Lang);
+pub(crate) type Subject = (Shown, (Time, Time), Size, Lang);
 
 /// The same, and the number of the earlier run beside it.
 pub(super) type Charted = (Subject, Option<u32>);
 
-pub type Overlaid = (Chart, Overlay);
+pub(crate) type Overlaid = (Chart, Overlay);
 
 impl Done {
     /// The charts of a run in this size, in CSS pixels. The last picture is kept, so that a pointer
     /// can read values from it.
-    pub fn charts(&self, subject: Subject, beside: Option<&Contrasted>) -> Rc<Overlaid> {
+    pub(crate) fn charts(&self, subject: Subject, beside: Option<&Contrasted>) -> Rc<Overlaid> {
         let charted = (subject, beside.map(|it| it.number));
         let mut drawn = self.drawn.borrow_mut();
         if let Some((_, picture)) = drawn.as_ref().filter(|(of, _)| *of == charted) {
@@ -49,7 +49,7 @@ impl Done {
 
 impl Control {
     /// The charts as far as a run has got. They mark no loss: only the analysis knows of that.
-    pub fn charts(&self, (width, height_wanted): Size, language: Lang) -> Option<String> {
+    pub(crate) fn charts(&self, (width, height_wanted): Size, language: Lang) -> Option<String> {
         let run = self.run.borrow();
         let run = run.as_ref()?;
         let mut panels = PanelKind::suited(run.history());

@@ -8,7 +8,7 @@ use highwater_scenario::{Names, Plan, edit, eras};
 
 /// An action of the script on a node, a link or a disk, or an admin command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Fault {
+pub(crate) struct Fault {
     /// Its line in the script, from 1.
     pub line: u32,
     pub time: Time,
@@ -21,7 +21,7 @@ pub struct Fault {
 
 /// The faults of a script and what undoes them, in the order of its lines. Lines for other releases
 /// are left out, as they are when it runs.
-pub fn faults(script: &Script) -> Vec<Fault> {
+pub(crate) fn faults(script: &Script) -> Vec<Fault> {
     let read = script.lines_read();
     eras::lines(read).filter_map(fault).collect()
 }
@@ -47,17 +47,17 @@ fn fault(line: &Line) -> Option<Fault> {
 }
 
 /// An action in the words of the script.
-pub fn words(plan: &Plan, action: &highwater_sim::Action) -> String {
+pub(crate) fn words(plan: &Plan, action: &highwater_sim::Action) -> String {
     Names::new(&plan.schedule).action(action)
 }
 
 /// The rolling restart of every broker, in the words of the script.
-pub fn roll(schedule: &highwater_sim::Schedule) -> String {
+pub(crate) fn roll(schedule: &highwater_sim::Schedule) -> String {
     format!("roll {}", NodeRef::Brokers(Ids::of(schedule.brokers.iter().map(|it| it.id.0))))
 }
 
 /// What an action in the words of the script says, and how long it lasts.
-pub fn read_action(words: &str) -> Option<(Action, Option<Micros>)> {
+pub(crate) fn read_action(words: &str) -> Option<(Action, Option<Micros>)> {
     let script = highwater_scenario::parse(&format!("at 0s {words}")).0;
     match script.lines.into_iter().next()?.content {
         Content::Statement(Statement::At { action, length, .. }) => {
@@ -71,7 +71,7 @@ const SHORTEST: Micros = Micros::from_millis(1);
 
 /// The text with one end of a fault at another instant. A fault keeps its length when its start
 /// moves.
-pub fn moved(text: &str, grip: DragHandle, time: Time) -> String {
+pub(crate) fn moved(text: &str, grip: DragHandle, time: Time) -> String {
     if !grip.end {
         return edit::set_time(text, grip.line, time);
     }

@@ -10,22 +10,27 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A partition, and whether the picture has all others too.
-pub type Shown = (PartitionId, bool);
+pub(crate) type Shown = (PartitionId, bool);
 
 /// The picture of the cluster.
-pub struct Flowing {
+pub(crate) struct Flowing {
     of: (Shown, bool, Lang),
     pub flow: ClusterPicture,
 }
 
 impl Done {
     /// `None` if there is no such partition. The last one is kept.
-    pub fn flowing(&self, shown: Shown, has_controls: bool, lang: Lang) -> Option<Rc<Flowing>> {
+    pub(crate) fn flowing(
+        &self,
+        shown: Shown,
+        has_controls: bool,
+        lang: Lang,
+    ) -> Option<Rc<Flowing>> {
         self.kept_picture(&self.flowing[0], (shown, has_controls, lang))
     }
 
     /// The same for the view "Logs".
-    pub fn logs(&self, partition: PartitionId, lang: Lang) -> Option<Rc<Flowing>> {
+    pub(crate) fn logs(&self, partition: PartitionId, lang: Lang) -> Option<Rc<Flowing>> {
         self.kept_picture(&self.flowing[1], ((partition, false), false, lang))
     }
 
@@ -43,7 +48,7 @@ impl Done {
     }
 
     /// The heading of a slide or an animation of the script `text`.
-    pub fn cover(&self, text: &str, title: &str, of: PartitionId, lang: Lang) -> Cover {
+    pub(crate) fn cover(&self, text: &str, title: &str, of: PartitionId, lang: Lang) -> Cover {
         let why = self.analysis();
         let synopsis = Synopsis::new((text, &self.plan), &why, &self.assessment, of, lang);
         Cover::of(synopsis, Some(title), lang)

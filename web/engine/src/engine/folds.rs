@@ -23,12 +23,12 @@ fn is_expectation(line: &str) -> bool {
 }
 
 /// A lesson says its goals in words.
-pub fn folds_of_lesson(script: &Script, lang: Lang) -> [Fold; 2] {
+pub(crate) fn folds_of_lesson(script: &Script, lang: Lang) -> [Fold; 2] {
     [Fold::default(), notes(script, &is_expectation, lang)]
 }
 
 /// The fold above the script and the one below it. What the reader has written is never folded.
-pub fn folds_of_example(script: &Script, example: &Preset, lang: Lang) -> [Fold; 2] {
+pub(crate) fn folds_of_example(script: &Script, example: &Preset, lang: Lang) -> [Fold; 2] {
     let both = format!("{}\n{}", example.script(), example.script_in(lang));
     let is_note = |part: &str| {
         let is_minor = part.starts_with('#') || part.starts_with("highwater ");

@@ -10,13 +10,13 @@ use highwater_report::guarantee::{GuaranteeState, guarantees};
 
 impl Done {
     /// How many guarantees were violated, according to the checks.
-    pub fn violated(&self) -> usize {
+    pub(crate) fn violated(&self) -> usize {
         let found = self.run.violations().iter();
         order::distinct(found.map(|violation| violation.check)).len()
     }
 
     /// Whether the run did harm, as a search sees it. Nothing is known of one that was cut short.
-    pub fn is_harmful(&self) -> bool {
+    pub(crate) fn is_harmful(&self) -> bool {
         let is_unmet = self.verdicts.iter().any(|verdict| !verdict.held);
         let has_skips = self.outcome.groups.iter().any(|group| group.skipped > 0);
         self.cut_short.is_none()
@@ -24,7 +24,7 @@ impl Done {
     }
 
     /// Every guarantee that applies to the run: first those that did not hold, then by number.
-    pub fn guarantees(&self, lang: Lang) -> Vec<view::Guarantee> {
+    pub(crate) fn guarantees(&self, lang: Lang) -> Vec<view::Guarantee> {
         let texts = highwater_words::texts(lang).verdict;
         let row = |guarantee: &GuaranteeReport| {
             let [name, says] = guarantee_texts(guarantee.id, lang);

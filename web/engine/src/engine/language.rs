@@ -8,7 +8,7 @@ use highwater_scenario::editor::{self, CompletionKind};
 use highwater_scenario::span::{byte_offset, utf16_offset};
 
 /// What may stand at a place. At the end of a line, a word comes with the space that leads on.
-pub fn complete(text: &str, at: u32, lang: Lang) -> Option<Completions> {
+pub(crate) fn complete(text: &str, at: u32, lang: Lang) -> Option<Completions> {
     let options = editor::complete(text, byte_offset(text, at as usize), lang);
     let range = options.first()?.range.clone();
     let is_last = text[range.end..].chars().next().is_none_or(|next| next == '\n');
@@ -23,7 +23,7 @@ pub fn complete(text: &str, at: u32, lang: Lang) -> Option<Completions> {
 }
 
 /// The help on the word at a place.
-pub fn hover(text: &str, at: u32, lang: Lang) -> Option<Hover> {
+pub(crate) fn hover(text: &str, at: u32, lang: Lang) -> Option<Hover> {
     let found = editor::hover(text, byte_offset(text, at as usize), lang)?;
     let place = |byte| utf16_offset(text, byte) as u32;
     let place = (place(found.range.start), place(found.range.end));
@@ -31,12 +31,12 @@ pub fn hover(text: &str, at: u32, lang: Lang) -> Option<Hover> {
 }
 
 /// What there is to say of a setting, or of the first word of a statement, wherever it stands.
-pub fn explain(script: &Script, word: &str, lang: Lang) -> String {
+pub(crate) fn explain(script: &Script, word: &str, lang: Lang) -> String {
     editor::explain(word, script.lines_read(), lang).as_ref().map_or_else(String::new, words)
 }
 
 /// The entries of the language's reference that have all of these words, their own one first.
-pub fn reference(script: &Script, words: &str, lang: Lang) -> Vec<Section> {
+pub(crate) fn reference(script: &Script, words: &str, lang: Lang) -> Vec<Section> {
     let x = i18n::texts(lang);
     let section = |(before, mut entries): (&str, Vec<[String; 3]>)| {
         entries.retain(|entry| super::matches(words, &format!("{before} {}", entry.join(" "))));

@@ -7,7 +7,7 @@ use highwater_protocol::{PartitionId, Time};
 
 impl Done {
     /// What is in the picture of the whole run, or in that of a window, which can show more.
-    pub fn legend(
+    pub(crate) fn legend(
         &self,
         partition: PartitionId,
         window: (Time, Time),

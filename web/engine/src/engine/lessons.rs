@@ -3,15 +3,15 @@
 use crate::i18n::{self, Lang};
 use highwater_lesson::{Fault, Inline, Markdown};
 
-pub use highwater_lesson::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
+pub(crate) use highwater_lesson::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
 
 /// Reads the lessons of a language.
-pub fn lessons(all: &[Markdown]) -> Vec<Lesson> {
+pub(crate) fn lessons(all: &[Markdown]) -> Vec<Lesson> {
     all.iter().filter_map(|markdown| markdown.lesson().ok()).collect()
 }
 
 /// Reads and plays an author's lesson. It begins with its errors, if it has any.
-pub fn authors_lesson(markdown: &Markdown, lang: Lang) -> Lesson {
+pub(crate) fn authors_lesson(markdown: &Markdown, lang: Lang) -> Lesson {
     let title = || i18n::texts(lang).lesson_faults.to_owned();
     let (lesson, faults) = markdown.play();
     let empty = || Step { title: title(), ..Step::default() };

@@ -11,7 +11,7 @@ use highwater_search::{
 /// Prepares to add `failures`, written as for `highwater search --faults`. With `alone` they
 /// replace the script's own. What the script expects plays no part: the page asks about data.
 /// `None` if there is nothing to search.
-pub fn find_losses(script: &Script, failures: &str, alone: bool) -> Option<Searching> {
+pub(crate) fn find_losses(script: &Script, failures: &str, alone: bool) -> Option<Searching> {
     let text = without_goal(script.text());
     let text = if alone { without_faults(&text) } else { text };
     let space = Space::around(&text, failures.parse().ok()?)?;
@@ -19,7 +19,7 @@ pub fn find_losses(script: &Script, failures: &str, alone: bool) -> Option<Searc
 }
 
 /// The lines of the script found that `script` doesn't have.
-pub fn added(searched: &Searched, script: &Script) -> Vec<String> {
+pub(crate) fn added(searched: &Searched, script: &Script) -> Vec<String> {
     // Lines that stand together are aligned, so spaces can differ.
     let words = |line: &str| line.split_whitespace().map(str::to_owned).collect::<Vec<_>>();
     let own = highwater_scenario::format(script.text());
@@ -29,13 +29,13 @@ pub fn added(searched: &Searched, script: &Script) -> Vec<String> {
 }
 
 /// Whether the script found is another one than `script`, but for a lesson's goal.
-pub fn is_new(searched: &Searched, script: &Script) -> bool {
+pub(crate) fn is_new(searched: &Searched, script: &Script) -> bool {
     let plain = without_goal(script.text());
     searched.script().is_some_and(|found| !says_the_same(&without_goal(found), &plain))
 }
 
 /// The script with the setting at this place in the list of those tried.
-pub fn with_remedy(script: &Script, remedies: &Remedies, place: usize) -> Option<String> {
+pub(crate) fn with_remedy(script: &Script, remedies: &Remedies, place: usize) -> Option<String> {
     let (trial, _) = remedies.tried.get(place)?;
     Some(Change::apply_all(&trial.changes, script.text()))
 }
@@ -48,6 +48,6 @@ fn without_goal(script: &str) -> String {
 }
 
 /// Whether a script has failures of its own.
-pub fn has_failures(script: &Script) -> bool {
+pub(crate) fn has_failures(script: &Script) -> bool {
     without_faults(script.text()) != script.text()
 }

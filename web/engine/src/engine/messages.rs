@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// More messages than these are not drawn: nobody could tell them apart.
 const MESSAGES_MAX: usize = 1_200;
 
-pub const WINDOWS: [Micros; 5] = [
+pub(crate) const WINDOWS: [Micros; 5] = [
     Micros::from_millis(5),
     Micros::from_millis(20),
     Micros::from_millis(100),
@@ -19,11 +19,11 @@ pub const WINDOWS: [Micros; 5] = [
 
 /// Which messages are drawn: the partitions (first the one that the page shows), the time window,
 /// whether with routine, the width and the language.
-pub type Wanted = (Vec<PartitionId>, (Time, Time), bool, u32, Lang);
+pub(crate) type Wanted = (Vec<PartitionId>, (Time, Time), bool, u32, Lang);
 
 /// The window of a length that an instant lies in. It moves by halves, so that the picture stands
 /// still while the cursor moves through its middle.
-pub fn window(time: Time, length: Micros, end: Time) -> (Time, Time) {
+pub(crate) fn window(time: Time, length: Micros, end: Time) -> (Time, Time) {
     let half = (length.0 / 2).max(1);
     let from = time.0.saturating_sub(half / 2) / half * half;
     let from = from.min(end.0.saturating_sub(length.0));
@@ -31,12 +31,12 @@ pub fn window(time: Time, length: Micros, end: Time) -> (Time, Time) {
 }
 
 /// The number of messages, and a picture unless there are too many.
-pub type Drawn = (usize, Option<SpaceTime>);
+pub(crate) type Drawn = (usize, Option<SpaceTime>);
 
 impl Done {
     /// The number of messages, and a picture unless there are too many. The last picture is kept,
     /// so that a pointer can find messages in it.
-    pub fn messages(&self, wanted: Wanted) -> Rc<Drawn> {
+    pub(crate) fn messages(&self, wanted: Wanted) -> Rc<Drawn> {
         let mut drawn = self.mail.borrow_mut();
         if let Some((_, picture)) = drawn.as_ref().filter(|(of, _)| *of == wanted) {
             return Rc::clone(picture);

@@ -10,7 +10,7 @@ use highwater_report::metrics::{Kind, Timeline};
 
 impl Done {
     /// Every metric that the run moved, in the order of Kafka's classes, by node.
-    pub fn readings(&self, time: Time, lang: Lang) -> Vec<Metric> {
+    pub(crate) fn readings(&self, time: Time, lang: Lang) -> Vec<Metric> {
         self.metrics().iter().map(|timeline| self.reading(timeline, time, lang)).collect()
     }
 

@@ -23,7 +23,7 @@ struct Case<'a> {
 
 impl Done {
     /// `None` if the action on that line may have changed a partition, or no reason is certain.
-    pub fn no_effect(&self, line: u32, lang: Lang) -> Option<String> {
+    pub(crate) fn no_effect(&self, line: u32, lang: Lang) -> Option<String> {
         let all = self.run.schedule().actions.iter().zip(&self.plan.action_lines);
         let mut own = all.filter(|(_, own)| **own == line).map(|(it, _)| it);
         let (first, undo) = (own.next()?, own.next());

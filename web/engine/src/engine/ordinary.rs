@@ -19,7 +19,7 @@ fn slowing(own: &LinkSettings) -> Option<Micros> {
 
 impl Done {
     /// The longest latency that the script declares between brokers, if that is a slow one.
-    pub fn slowed_copies(&self) -> Option<Micros> {
+    pub(crate) fn slowed_copies(&self) -> Option<Micros> {
         self.plan.schedule.environment.links.iter().filter_map(slowing).max()
     }
 

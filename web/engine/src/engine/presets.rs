@@ -4,18 +4,20 @@ use super::{Block, Lesson, Style};
 use crate::i18n::{self, Lang};
 use highwater_scenario::presets::source_url;
 
-pub use highwater_scenario::presets::search::{has_words as matches, search as find_presets};
-pub use highwater_scenario::presets::{Preset, all as presets, find as preset};
-pub use highwater_scenario::title::{is_origin_of, preset_of};
+pub(crate) use highwater_scenario::presets::search::{
+    has_words as matches, search as find_presets,
+};
+pub(crate) use highwater_scenario::presets::{Preset, all as presets, find as preset};
+pub(crate) use highwater_scenario::title::{is_origin_of, preset_of};
 
 /// Where to read on about an example: names and addresses.
-pub fn pages(preset: &Preset) -> impl Iterator<Item = (&'static str, String)> {
+pub(crate) fn pages(preset: &Preset) -> impl Iterator<Item = (&'static str, String)> {
     preset.sources.iter().filter_map(|name| Some((*name, source_url(name)?)))
 }
 
 /// The numbers of the lessons that have all of these words in their titles or explain them: terms
 /// stand in bold there.
-pub fn find_lessons(words: &str, lessons: &[Lesson], lang: Lang) -> Vec<usize> {
+pub(crate) fn find_lessons(words: &str, lessons: &[Lesson], lang: Lang) -> Vec<usize> {
     let is_it = |lesson: &Lesson| {
         let blocks = lesson.steps.iter().flat_map(|step| step.text.iter().chain(&step.after));
         let lines = blocks.flat_map(|block| match block {
@@ -38,6 +40,6 @@ fn searched(text: &str, lang: Lang) -> String {
 }
 
 /// The example that a new reader sees.
-pub fn first_preset() -> &'static Preset {
+pub(crate) fn first_preset() -> &'static Preset {
     &presets()[0]
 }

@@ -6,7 +6,7 @@ use highwater_sim::ledger::RecordRun;
 
 impl Done {
     /// Where the fate of some records of a producer (by its index in the schedule) was decided.
-    pub fn place_of(&self, producer: usize, records: &RecordRun) -> Place {
+    pub(crate) fn place_of(&self, producer: usize, records: &RecordRun) -> Place {
         let itself = Asked::Record(self.run.producer_node(producer), records.first);
         let election = records.loss.as_ref().and_then(|loss| loss.election);
         let answered = records.answered.map(|(first, _)| first);

@@ -43,14 +43,14 @@ const PROGRESS_EVENTS: u64 = 30_000;
 const CHECKPOINTS: u64 = 16;
 
 /// The checkpoints of the reader's last long run.
-pub type Past = Rc<RefCell<Checkpoints>>;
+pub(crate) type Past = Rc<RefCell<Checkpoints>>;
 
 /// The page looks for advice by itself if the run has at most this many events. That takes a
 /// moment.
 const UNASKED_EVENTS_MAX: u64 = 50_000;
 
 /// A run in progress, with all checks on, and the analysis after its end.
-pub type Job = Task<Done, Control>;
+pub(crate) type Job = Task<Done, Control>;
 
 /// Shared by the page and a run in progress.
 pub struct Control {
@@ -66,7 +66,7 @@ pub struct Control {
 impl Control {
     /// A number that grows whenever the charts of the run are worth drawing anew, from 1 on.
     /// `None` during the analysis.
-    pub fn stage(&self) -> Option<u64> {
+    pub(crate) fn stage(&self) -> Option<u64> {
         // Drawing takes longer as the run grows, so it becomes rarer.
         let steps = self.run.borrow().as_ref()?.events() / LONG_EVENTS;
         Some((16 * steps).isqrt())
@@ -82,7 +82,7 @@ pub enum CutShort {
 
 /// Begins a run for a page that shows the instant `first`, or else the first interesting one. In a
 /// frame the limits are lower. With a `past`, it starts at the last checkpoint before the change.
-pub fn begin_run(
+pub(crate) fn begin_run(
     script: &Script,
     first: Option<Time>,
     in_frame: bool,
@@ -233,12 +233,12 @@ pub struct Done {
 
 impl Done {
     /// Whether it takes a moment only to run it again, to look for advice.
-    pub fn is_short(&self) -> bool {
+    pub(crate) fn is_short(&self) -> bool {
         self.run.events() <= UNASKED_EVENTS_MAX
     }
 
     /// What rolling restarts did to writes, a line each.
-    pub fn restarts(&self, lang: Lang) -> Vec<String> {
+    pub(crate) fn restarts(&self, lang: Lang) -> Vec<String> {
         message::rolling::lines(&Rolling::of(&self.run, &self.ledger), &self.names(lang))
     }
 
@@ -247,39 +247,39 @@ impl Done {
         self.metrics.get_or_init(|| moved(&self.plan, &self.run))
     }
 
-    pub fn names(&self, lang: Lang) -> Names {
+    pub(crate) fn names(&self, lang: Lang) -> Names {
         Names::of(Rc::clone(&self.roster), lang)
     }
 
-    pub fn fates(&self, lang: Lang) -> fates::FateWriter<'_> {
+    pub(crate) fn fates(&self, lang: Lang) -> fates::FateWriter<'_> {
         let (why, sentences) = (self.analysis(), self.sentences(lang));
         fates::FateWriter { why, sentences, names: self.names(lang), texts: i18n::texts(lang) }
     }
 
     /// When it ended: as planned, or where it was cut short.
-    pub fn end(&self) -> Time {
+    pub(crate) fn end(&self) -> Time {
         self.run.now()
     }
 
-    pub fn facts(&self) -> &[(FactId, Fact)] {
+    pub(crate) fn facts(&self) -> &[(FactId, Fact)] {
         &self.run.trace().facts
     }
 
     /// Replays towards an instant for a few moments. Returns whether it is reached, so that showing
     /// it is quick.
-    pub fn approach(&self, time: Time) -> bool {
+    pub(crate) fn approach(&self, time: Time) -> bool {
         self.run.approach(time, 10 * events(&self.plan))
     }
 
-    pub fn instant_of(&self, fact: FactId) -> Option<Time> {
+    pub(crate) fn instant_of(&self, fact: FactId) -> Option<Time> {
         self.run.fact(fact).map(|fact| fact.time)
     }
 
-    pub fn sentences(&self, lang: Lang) -> Sentences {
+    pub(crate) fn sentences(&self, lang: Lang) -> Sentences {
         Sentences::new(&self.run, lang)
     }
 
-    pub fn fact_writer(&self, lang: Lang) -> FactWriter<'_> {
+    pub(crate) fn fact_writer(&self, lang: Lang) -> FactWriter<'_> {
         FactWriter {
             schedule: self.run.schedule(),
             history: self.run.history(),
@@ -288,7 +288,7 @@ impl Done {
     }
 
     /// The line of the script whose action came last before `time`; 0 for none.
-    pub fn line_at(&self, time: Time) -> u32 {
+    pub(crate) fn line_at(&self, time: Time) -> u32 {
         let actions = &self.run.history().actions;
         let past = actions.partition_point(|(at, ..)| *at <= time);
         let last = past.checked_sub(1).map(|i| actions[i].1 as usize);

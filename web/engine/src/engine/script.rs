@@ -25,33 +25,33 @@ impl Default for Script {
 }
 
 impl Script {
-    pub fn read(text: &str) -> Script {
+    pub(crate) fn read(text: &str) -> Script {
         let mut compiled = compile(text);
         let plan = compiled.plan.take().map(Rc::new);
         Script { text: text.to_owned(), compiled, plan }
     }
 
-    pub fn text(&self) -> &str {
+    pub(crate) fn text(&self) -> &str {
         &self.text
     }
 
-    pub fn lines_read(&self) -> &highwater_scenario::Script {
+    pub(crate) fn lines_read(&self) -> &highwater_scenario::Script {
         &self.compiled.script
     }
 
-    pub fn plan(&self) -> Option<&Rc<Plan>> {
+    pub(crate) fn plan(&self) -> Option<&Rc<Plan>> {
         self.plan.as_ref().filter(|_| !self.is_blank())
     }
 
-    pub fn runs(&self) -> bool {
+    pub(crate) fn runs(&self) -> bool {
         self.plan().is_some()
     }
 
-    pub fn is_blank(&self) -> bool {
+    pub(crate) fn is_blank(&self) -> bool {
         self.text.lines().all(|line| line.trim().is_empty())
     }
 
-    pub fn problem_count(&self, errors: bool) -> usize {
+    pub(crate) fn problem_count(&self, errors: bool) -> usize {
         if self.is_blank() {
             return 0;
         }
@@ -60,7 +60,7 @@ impl Script {
     }
 
     /// The line of the first error.
-    pub fn first_error(&self) -> Option<u32> {
+    pub(crate) fn first_error(&self) -> Option<u32> {
         let mut all = self.compiled.diagnostics.iter();
         all.find(|it| it.severity() == Severity::Error).map(|it| it.start.line)
     }
@@ -72,7 +72,7 @@ impl Script {
     }
 
     /// The text without the problem at a place, in UTF-16 code units.
-    pub fn repaired(&self, place: u32) -> Option<String> {
+    pub(crate) fn repaired(&self, place: u32) -> Option<String> {
         let start = highwater_scenario::span::byte_offset(&self.text, place as usize);
         let mut there =
             self.compiled.diagnostics.iter().filter(|it| it.span.range().start == start);
@@ -80,12 +80,12 @@ impl Script {
     }
 
     /// How many problems [`Script::problems`] leaves out, if any.
-    pub fn unlisted_problems(&self) -> Option<usize> {
+    pub(crate) fn unlisted_problems(&self) -> Option<usize> {
         self.compiled.problem_count().checked_sub(PROBLEMS_MAX).filter(|count| *count > 0)
     }
 
     /// The first problems, in the order of the text.
-    pub fn problems(&self, lang: Lang) -> Vec<Problem> {
+    pub(crate) fn problems(&self, lang: Lang) -> Vec<Problem> {
         if self.is_blank() {
             return Vec::new();
         }
@@ -106,7 +106,7 @@ impl Script {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Edit {
+pub(crate) struct Edit {
     /// Where the replaced stretch begins, in UTF-16 code units.
     pub from: u32,
     pub to: u32,
@@ -121,7 +121,7 @@ const DELIVERY: Micros = Micros::from_secs(3);
 
 /// The text with `at <time> <action>` where it belongs, and the number of that line. A run that
 /// would end right after the action is made longer.
-pub fn insert_action(script: &Script, time: Time, action: &str) -> (String, u32) {
+pub(crate) fn insert_action(script: &Script, time: Time, action: &str) -> (String, u32) {
     let is_record = matches!(read_action(action), Some((Action::Produce { .. }, _)));
     let aftermath = if is_record { DELIVERY } else { session_of(script, action) + AFTERMATH };
     let longer = prolonged(script, time + aftermath);
@@ -141,20 +141,20 @@ fn session_of(script: &Script, action: &str) -> Micros {
 }
 
 /// The number of the line that a place is in. The place is in UTF-16 code units.
-pub fn line_at(text: &str, place: u32) -> u32 {
+pub(crate) fn line_at(text: &str, place: u32) -> u32 {
     let before = &text[..highwater_scenario::span::byte_offset(text, place as usize)];
     before.matches('\n').count() as u32 + 1
 }
 
 /// The change from one text to another; `line` is what it comes down to, for people.
-pub fn edit_between(old: &str, new: &str, line: String) -> Edit {
+pub(crate) fn edit_between(old: &str, new: &str, line: String) -> Edit {
     let (from, to, insert) = difference(old, new);
     let place = |byte| utf16_offset(old, byte) as u32;
     Edit { from: place(from), to: place(to), insert: insert.to_owned(), line }
 }
 
 /// From where to where the words that an edit has touched stand in the `new` text.
-pub fn whole_words(new: &str, edit: &Edit) -> (u32, u32) {
+pub(crate) fn whole_words(new: &str, edit: &Edit) -> (u32, u32) {
     let start = highwater_scenario::span::byte_offset(new, edit.from as usize);
     let is_part = |c: char| !c.is_whitespace();
     let from = new[..start].trim_end_matches(is_part).len();
@@ -189,24 +189,24 @@ fn difference<'n>(old: &str, new: &'n str) -> (usize, usize, &'n str) {
 }
 
 /// How many bytes of `old` are still there at the start and at the end of `new`.
-pub fn in_common(old: &str, new: &str) -> usize {
+pub(crate) fn in_common(old: &str, new: &str) -> usize {
     let (from, to, _) = difference(old, new);
     old.len() - (to - from)
 }
 
-pub fn replaced(text: &str, edit: &Edit) -> String {
+pub(crate) fn replaced(text: &str, edit: &Edit) -> String {
     let byte = |utf16: u32| highwater_scenario::span::byte_offset(text, utf16 as usize);
     let (from, to) = (byte(edit.from), byte(edit.to));
     format!("{}{}{}", &text[..from], edit.insert, &text[to..])
 }
 
 /// Whether two texts say the same, spaces aside.
-pub fn says_the_same(one: &str, other: &str) -> bool {
+pub(crate) fn says_the_same(one: &str, other: &str) -> bool {
     highwater_scenario::format(one) == highwater_scenario::format(other)
 }
 
 /// The place of a line and column (both from 1; columns in characters) in UTF-16 code units.
-pub fn utf16_place(text: &str, line: u32, column: u32) -> u32 {
+pub(crate) fn utf16_place(text: &str, line: u32, column: u32) -> u32 {
     let before: usize =
         text.split_inclusive('\n').take(line as usize - 1).map(|l| l.encode_utf16().count()).sum();
     let own = text.split('\n').nth(line as usize - 1).unwrap_or_default();

@@ -4,8 +4,9 @@ mod groups;
 mod named;
 mod rows;
 
-pub use groups::{Listed, settings};
-pub use named::{controls_of, settings_in};
+pub(crate) use groups::Listed;
+pub(crate) use groups::settings;
+pub(crate) use named::{controls_of, settings_in};
 
 use super::script::{Edit, Script, edit_between};
 use super::values::Value;
@@ -16,7 +17,7 @@ use highwater_scenario::edit::{self, Change, Control, Refusal, Source};
 use highwater_scenario::span::utf16_offset;
 
 /// A change of the script by a control.
-pub struct Written {
+pub(crate) struct Written {
     /// The change; its line has the first lines that are new.
     pub edit: Edit,
     /// The new words: from and to in the new text, in UTF-16 code units.
@@ -37,7 +38,7 @@ fn plain_cluster() -> Script {
 }
 
 /// The change that gives a setting another value; `None` if it has that value.
-pub fn set(
+pub(crate) fn set(
     script: &Script,
     control: Control,
     of: &str,
@@ -55,7 +56,7 @@ pub fn set(
 ///
 /// # Errors
 /// Why it can't be made.
-pub fn edited(
+pub(crate) fn edited(
     script: &Script,
     lang: Lang,
     make: impl FnOnce(&Source) -> Result<Change, Refusal>,
@@ -74,7 +75,7 @@ pub fn edited(
 ///
 /// # Errors
 /// Why it can't be made.
-pub fn chosen(
+pub(crate) fn chosen(
     script: &Script,
     place: u32,
     new: &str,

@@ -10,17 +10,17 @@ use highwater_scenario::notes::{self, Note};
 use highwater_sim::{TraceEvent, WorldEvent};
 
 impl Done {
-    pub fn notes(&self) -> &[Note] {
+    pub(crate) fn notes(&self) -> &[Note] {
         self.notes.get_or_init(|| notes::of(&self.text, &self.plan))
     }
 
     /// The stops of its story; none until the trials are done.
-    pub fn steps(&self, lang: Lang) -> Vec<Stop> {
+    pub(crate) fn steps(&self, lang: Lang) -> Vec<Stop> {
         self.answer(lang).map_or_else(Vec::new, |story| tour::of_story(story, lang))
     }
 
     /// The key events of the cluster and of one partition: each instant with a sentence for each.
-    pub fn story(&self, partition: PartitionId, lang: Lang) -> Vec<(Time, Vec<String>)> {
+    pub(crate) fn story(&self, partition: PartitionId, lang: Lang) -> Vec<(Time, Vec<String>)> {
         let (facts, writer) = (self.facts(), self.fact_writer(lang));
         let listing = Listing::new(facts, Filter::Key, "", self.fact_writer(lang));
         let listed =

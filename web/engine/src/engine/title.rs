@@ -5,10 +5,10 @@ use crate::i18n::{self, Lang};
 use highwater_lesson::is_lesson;
 use highwater_scenario::title::{cluster, earlier_example, has_heading_of, heading, shortened};
 
-pub use highwater_scenario::title::example_changed;
+pub(crate) use highwater_scenario::title::example_changed;
 
 /// A text that gives itself this name.
-pub fn named(text: &str, name: &str) -> String {
+pub(crate) fn named(text: &str, name: &str) -> String {
     match heading(text) {
         Some(heading) if heading == shortened(name) => text.to_owned(),
         _ => format!("# {}\n{text}", shortened(name)),
@@ -16,7 +16,7 @@ pub fn named(text: &str, name: &str) -> String {
 }
 
 /// What a script is called; `example` is the one that it is, or began as.
-pub fn name(text: &str, example: Option<&'static Preset>, lang: Lang) -> String {
+pub(crate) fn name(text: &str, example: Option<&'static Preset>, lang: Lang) -> String {
     let x = i18n::texts(lang);
     match example {
         _ if text.trim().is_empty() => x.new_script.to_owned(),
@@ -34,12 +34,12 @@ fn title(text: &str, lang: Lang) -> String {
 }
 
 /// What kind of text it is, or its topics, how many brokers, and what its producers wait for.
-pub fn gist(text: &str, lang: Lang) -> String {
+pub(crate) fn gist(text: &str, lang: Lang) -> String {
     if is_lesson(text) { i18n::texts(lang).lesson.to_owned() } else { cluster(text, lang) }
 }
 
 /// What happens in a script: `at 5s crash broker 1 · run 30s`.
-pub fn plot(text: &str) -> String {
+pub(crate) fn plot(text: &str) -> String {
     let lines = text.lines().map(|line| line.split('#').next().unwrap_or_default().trim());
     let happens = lines.filter(|line| line.starts_with("at ") || line.starts_with("run "));
     let happens = happens.filter(|line| line.split_whitespace().nth(2) != Some("note"));

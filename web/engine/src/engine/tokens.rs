@@ -41,13 +41,13 @@ fn tokens(text: &str) -> Vec<(Range<usize>, u32)> {
 }
 
 /// The tokens of a text as triples: from, to, kind.
-pub fn highlight(text: &str) -> Vec<u32> {
+pub(crate) fn highlight(text: &str) -> Vec<u32> {
     let all = utf16_ranges(text, tokens(text));
     all.flat_map(|(range, kind)| [range.start as u32, range.end as u32, kind]).collect()
 }
 
 /// The start of the script as the full editor is going to show it.
-pub fn plain_html(text: &str, folds: &[Fold; 2]) -> String {
+pub(crate) fn plain_html(text: &str, folds: &[Fold; 2]) -> String {
     let lines: usize = text.split_inclusive('\n').take(PLAIN_LINES_MAX).map(str::len).sum();
     let text = &text[..floor_char_boundary(text, lines.min(PLAIN_BYTES_MAX))];
     let escaped = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;");

@@ -6,7 +6,7 @@ mod menu;
 mod tests;
 
 pub(super) use ladder::{is_same, near};
-pub use menu::value_menu;
+pub(crate) use menu::value_menu;
 
 use super::script::Script;
 use super::settings::source;
@@ -20,7 +20,7 @@ use highwater_scenario::{Severity, compile, vary};
 use ladder::Ladder;
 use std::ops::Range;
 
-pub struct Value {
+pub(crate) struct Value {
     /// Its bytes in the text.
     pub range: Range<usize>,
     line: u32,
@@ -144,7 +144,7 @@ fn owner_of(statement: &Statement) -> Option<Owner> {
 
 impl Value {
     /// The value that begins at a place, in UTF-16 code units.
-    pub fn at(script: &Script, place: u32) -> Option<Value> {
+    pub(crate) fn at(script: &Script, place: u32) -> Option<Value> {
         let start = byte_offset(script.text(), place as usize);
         values(script.text(), script.lines_read())
             .into_iter()
@@ -183,7 +183,7 @@ impl Value {
     ///
     /// # Errors
     /// If the script couldn't run afterwards.
-    pub fn change(&self, script: &Script, new: &str) -> Result<Change, Refusal> {
+    pub(crate) fn change(&self, script: &Script, new: &str) -> Result<Change, Refusal> {
         let mut replacements = vec![Replacement { range: self.range.clone(), text: new.into() }];
         if self.key == "broker" {
             replacements.extend(edit::moved_along(script.lines_read(), self.range.start, new));
@@ -208,7 +208,7 @@ impl Value {
 }
 
 /// The text with the value at a place so many steps larger, or as near to that as can run.
-pub fn dragged(text: &str, place: u32, steps: i32) -> String {
+pub(crate) fn dragged(text: &str, place: u32, steps: i32) -> String {
     let script = Script::read(text);
     let change = Value::at(&script, place).and_then(|value| {
         let ladder = value.ladder(&script)?;

@@ -8,7 +8,7 @@ use highwater_protocol::order;
 /// With more, it would be another script.
 const LINES_MAX: usize = 5;
 
-pub struct WayOut {
+pub(crate) struct WayOut {
     /// The changed script.
     pub text: String,
     /// The lines that go, with their numbers before the change.
@@ -22,14 +22,14 @@ fn blank(line: &str) -> String {
 
 impl WayOut {
     /// For a `new` text that has errors in lines of the `old` one.
-    pub fn of_text(old: &str, new: &str) -> Option<WayOut> {
+    pub(crate) fn of_text(old: &str, new: &str) -> Option<WayOut> {
         let mut own = WayOut { text: new.to_owned(), removed: Vec::new() };
         own.clear_errors(old)?;
         Some(own.finished())
     }
 
     /// For a control that has refused to change a script. `make` asks that control again.
-    pub fn of_control(
+    pub(crate) fn of_control(
         script: &Script,
         refused: &Refused,
         make: &dyn Fn(&Script) -> Result<Option<Written>, Refused>,

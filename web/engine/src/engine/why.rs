@@ -18,7 +18,7 @@ use std::sync::Arc;
 /// The explanations of a run, by time: each is made when it is first shown, since of a long run
 /// all of them would take seconds.
 #[derive(Debug)]
-pub struct Reasons {
+pub(crate) struct Reasons {
     reading: Rc<Reading>,
     /// By language.
     pub(super) stories: [OnceCell<highwater_explain::message::story::Story>; 3],
@@ -30,7 +30,7 @@ pub struct Reasons {
 const NEAR_MAX: usize = 4;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Shown<'a> {
+pub(crate) struct Shown<'a> {
     pub explanation: &'a Explanation,
     /// Its place among those of the same partition, from 1, and how many those are.
     pub place: (usize, usize),
@@ -40,7 +40,7 @@ pub struct Shown<'a> {
 
 /// When what is explained happened.
 #[derive(Clone, Copy, Debug)]
-pub struct Moment {
+pub(crate) struct Moment {
     pub asked: Asked,
     pub time: Time,
     /// From the faults that led to it until it was over.
@@ -48,14 +48,14 @@ pub struct Moment {
 }
 
 impl Reasons {
-    pub fn new(run: &Run, ledger: &Ledger) -> Reasons {
+    pub(crate) fn new(run: &Run, ledger: &Ledger) -> Reasons {
         let reading = Why::with(run, ledger).reading();
         reading.wait_for_causes();
         let explained = reading.subjects().iter().map(|_| Default::default()).collect();
         Reasons { reading, explained, stories: Default::default() }
     }
 
-    pub fn assessment(&self, run: &Run) -> Arc<Assessment> {
+    pub(crate) fn assessment(&self, run: &Run) -> Arc<Assessment> {
         Arc::clone(Why::again(run, Rc::clone(&self.reading)).assessment())
     }
 }
@@ -135,13 +135,13 @@ impl Done {
     }
 
     /// What a reader must know without asking for it.
-    pub fn remarks(&self, lang: Lang) -> Vec<Remark> {
+    pub(crate) fn remarks(&self, lang: Lang) -> Vec<Remark> {
         remarks(&self.analysis(), &self.assessment, &self.sentences(lang))
     }
 
     /// What a reader asks about first: what the verdict's first sentence is about, or else the
     /// worst there is.
-    pub fn worst(&self) -> Option<Place> {
+    pub(crate) fn worst(&self) -> Option<Place> {
         let why = self.analysis();
         let worst = why.first_subject().or_else(|| why.worst())?;
         let place = self.subjects().iter().position(|subject| subject == worst)?;
@@ -150,7 +150,7 @@ impl Done {
     }
 
     /// The partition that took most harm, or this one if it took harm of the same kind.
-    pub fn harmed_or_worst(&self, partition: PartitionId) -> PartitionId {
+    pub(crate) fn harmed_or_worst(&self, partition: PartitionId) -> PartitionId {
         let why = self.analysis();
         let worst = why.first_subject().or_else(|| why.worst());
         let Some(worst) = worst else { return partition };
@@ -161,7 +161,7 @@ impl Done {
     }
 
     /// The largest loss of acknowledged records that an earlier run did not have.
-    pub fn newly_lost(&self, earlier: &Done) -> Option<Asked> {
+    pub(crate) fn newly_lost(&self, earlier: &Done) -> Option<Asked> {
         let was_lost = |producer: NodeId, number: u64| {
             let mut producers = earlier.outcome.producers.iter().enumerate();
             let own = producers.find(|(index, _)| self.run.producer_node(*index) == producer);
@@ -193,7 +193,12 @@ impl Done {
     }
 
     /// The number that a link has for the event asked about.
-    pub fn place_asked(&self, time: Time, partition: PartitionId, asked: Asked) -> Option<usize> {
+    pub(crate) fn place_asked(
+        &self,
+        time: Time,
+        partition: PartitionId,
+        asked: Asked,
+    ) -> Option<usize> {
         let (own, place) = self.find(time, partition, Some(asked));
         let place = own.get(place)?;
         self.linked().position(|linked| linked == *place)
@@ -201,7 +206,7 @@ impl Done {
 
     /// The event with this number in a link; `None` if there are fewer. Another version may have
     /// counted other events, so one at the link's instant comes before one that doesn't fit it.
-    pub fn asked_at(
+    pub(crate) fn asked_at(
         &self,
         number: usize,
         time: Option<Time>,
@@ -274,7 +279,7 @@ impl Done {
         (own, place)
     }
 
-    pub fn has_reasons(&self) -> bool {
+    pub(crate) fn has_reasons(&self) -> bool {
         !self.subjects().is_empty()
     }
 
@@ -293,7 +298,7 @@ impl Done {
     }
 
     /// The moment of what is asked, or of a loss nearby, or else of what [`Done::why`] explains.
-    pub fn moment(
+    pub(crate) fn moment(
         &self,
         time: Time,
         partition: PartitionId,
@@ -312,7 +317,7 @@ impl Done {
         Some(Moment { asked: Asked::Place(place), time, stretch })
     }
 
-    pub fn why(
+    pub(crate) fn why(
         &self,
         time: Time,
         partition: PartitionId,

@@ -28,7 +28,7 @@ const OFFERED_MAX: usize = 20;
 
 impl Snapshot<'_> {
     /// All partitions, or some with these words in their names.
-    pub fn partitions(&self, words: &str) -> View {
+    pub(crate) fn partitions(&self, words: &str) -> View {
         let roster = &self.done.roster;
         let all = self.done.run.history().partitions.len();
         let few = all <= LISTED_MAX;
@@ -49,7 +49,7 @@ impl Snapshot<'_> {
     }
 
     /// Leader, ISR, ELR, epochs, `min.insync.replicas`.
-    pub fn controller(&self) -> View {
+    pub(crate) fn controller(&self) -> View {
         let x = self.x;
         let Some(known) = self.view.metadata.partition(self.partition) else {
             return View::Nothing;
@@ -101,7 +101,7 @@ impl Snapshot<'_> {
     }
 
     /// Nothing with KRaft.
-    pub fn zookeeper(&self) -> View {
+    pub(crate) fn zookeeper(&self) -> View {
         let x = self.x;
         let Some(zookeeper) = &self.view.zookeeper else { return View::Nothing };
         let node = |id: NodeId| self.done.names(self.lang).label(id);
@@ -147,7 +147,7 @@ impl Snapshot<'_> {
     }
 
     /// The counts of every producer and the positions of the partition's consumers.
-    pub fn clients(&self) -> View {
+    pub(crate) fn clients(&self) -> View {
         let (schedule, history) = (&self.done.plan.schedule, self.done.run.history());
         if schedule.producers.is_empty() && schedule.consumers.is_empty() {
             return View::Nothing;
@@ -173,7 +173,7 @@ impl Snapshot<'_> {
     }
 
     /// A small map, and some messages as text.
-    pub fn network(&self) -> View {
+    pub(crate) fn network(&self) -> View {
         let (view, names) = (self.view, self.done.names(self.lang));
         let held = |message: &MessageView| message.arrives == Time::NEVER;
         let told = |message: &MessageView| {
@@ -190,7 +190,7 @@ impl Snapshot<'_> {
 
     /// One row per partition, one column per broker. If there are many, the rows are those around
     /// the partition shown, or those that the reader searches for. Nothing if there is only one.
-    pub fn overview(&self, words: &str, turned: Option<(PartitionId, usize)>) -> View {
+    pub(crate) fn overview(&self, words: &str, turned: Option<(PartitionId, usize)>) -> View {
         let all = self.view.metadata.partitions.len();
         if all < 2 {
             return View::Nothing;

@@ -23,7 +23,7 @@ impl Snapshot<'_> {
     }
 
     /// The window as a picture; nothing if the size is 0.
-    pub fn charts(&self, size: Size) -> View {
+    pub(crate) fn charts(&self, size: Size) -> View {
         if size.0 == 0 {
             return View::Nothing;
         }
@@ -45,7 +45,7 @@ impl Snapshot<'_> {
     }
 
     /// The values at the pointer.
-    pub fn readout(&self, size: Size, pointed: ChartPoint) -> View {
+    pub(crate) fn readout(&self, size: Size, pointed: ChartPoint) -> View {
         let x = self.x;
         let (picture, overlay) = &*self.drawn(size);
         let (time, across) = match pointed {
@@ -102,7 +102,7 @@ impl Snapshot<'_> {
     }
 
     /// What stands beside the charts' titles at the instant shown.
-    pub fn values(&self, size: Size) -> View {
+    pub(crate) fn values(&self, size: Size) -> View {
         if size.0 == 0 {
             return View::Nothing;
         }
@@ -111,7 +111,7 @@ impl Snapshot<'_> {
     }
 
     /// A row for each instant at which something happened, with the state after it.
-    pub fn charts_table(&self) -> View {
+    pub(crate) fn charts_table(&self) -> View {
         let story = self.done.story(self.partition, self.lang);
         let hidden = story.get(ROWS_MAX).map(|(time, _)| (story.len() - ROWS_MAX, *time));
         let row = |(time, said)| {
@@ -140,7 +140,7 @@ impl Snapshot<'_> {
     }
 
     /// Leader, ISR and high watermark in a sentence, the replicas with a problem, and the groups.
-    pub fn state(&self) -> View {
+    pub(crate) fn state(&self) -> View {
         let (x, time) = (self.x, self.time);
         let Some(read) = readout(self.done.run.history(), self.partition, time) else {
             return View::State(instant(time));

@@ -19,7 +19,7 @@ impl State {
 
 impl Snapshot<'_> {
     /// The comparison so far, and the partition to compare `next`.
-    pub fn comparison(&self, stage: &Stage, next: PartitionId) -> View {
+    fn comparison(&self, stage: &Stage, next: PartitionId) -> View {
         let name = |id| self.done.roster.partition(id).to_owned();
         let mut view = Comparison { partition: name(next), ..Comparison::default() };
         let found = match stage {
@@ -59,7 +59,7 @@ impl Snapshot<'_> {
     }
 
     /// The chart, once every scheme has run.
-    pub fn comparison_chart(&self, stage: &Stage, width: u32) -> View {
+    pub(crate) fn comparison_chart(&self, stage: &Stage, width: u32) -> View {
         match stage {
             Stage::Done(found) | Stage::Stale(found) if width > 0 && found.is_complete() => {
                 View::Picture(found.draw(width, self.lang))

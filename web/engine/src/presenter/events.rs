@@ -17,13 +17,13 @@ const ROWS_MAX: usize = 240;
 const ROWS_STEP: usize = 80;
 
 /// The index of the first row to draw, from the number of rows before the instant shown.
-pub fn first_row(past: usize) -> usize {
+pub(crate) fn first_row(past: usize) -> usize {
     past.saturating_sub(ROWS_MAX / 2) / ROWS_STEP * ROWS_STEP
 }
 
 impl Snapshot<'_> {
     /// Some of the events listed, from the `first` on.
-    pub fn events(&self, listing: &Listing, first: usize) -> View {
+    pub(crate) fn events(&self, listing: &Listing, first: usize) -> View {
         let (facts, writer) = (self.done.facts(), self.done.fact_writer(self.lang));
         let end = listing.indices.len().min(first + ROWS_MAX);
         let row = |place| {
@@ -60,13 +60,13 @@ impl Snapshot<'_> {
     }
 
     /// The place of the instant shown in the list.
-    pub fn present(&self, listing: &Listing, past: usize) -> View {
+    pub(crate) fn present(&self, listing: &Listing, past: usize) -> View {
         let last = past.checked_sub(1).and_then(|last| listing.index(last));
         View::Present(Present { past, time: last.map(|fact| self.done.facts()[fact].1.time) })
     }
 
     /// Explains what the reader asked about, or else the last event up to the instant shown.
-    pub fn why(&self, asked: Option<Asked>) -> View {
+    pub(crate) fn why(&self, asked: Option<Asked>) -> View {
         let Some(shown) = self.done.why(self.time, self.partition, asked) else {
             return View::Nothing;
         };

@@ -16,7 +16,7 @@ use highwater_protocol::Micros;
 /// the layers of its sketch as `class=path`.
 const CARDS: &str = include_str!("examples/cards.txt");
 
-pub fn card(preset: &'static Preset, current: bool, lang: Lang) -> Example {
+pub(crate) fn card(preset: &'static Preset, current: bool, lang: Lang) -> Example {
     let line = CARDS.lines().find_map(|line| line.strip_prefix(preset.id)?.strip_prefix(' '));
     let mut columns = line.unwrap_or_default().split(' ');
     let [tone, kind, amount] = [(); 3].map(|()| columns.next().unwrap_or_default());

@@ -6,7 +6,7 @@ use crate::i18n::Lang;
 use crate::view::{Fault, View};
 
 /// The faults of a script and what undoes them.
-pub fn faults(script: &Script, lang: Lang) -> View {
+pub(crate) fn faults(script: &Script, lang: Lang) -> View {
     let faults = engine::faults(script).into_iter().map(|fault| Fault {
         line: fault.line,
         time: fault.time,

@@ -35,7 +35,7 @@ impl Snapshot<'_> {
         Some((beside, beside.earlier.flowing(shown, self.has_controls, self.lang)?))
     }
 
-    pub fn flow_heights(&self, width: u32) -> View {
+    pub(crate) fn flow_heights(&self, width: u32) -> View {
         if width == 0 {
             return View::Nothing;
         }
@@ -51,7 +51,7 @@ impl Snapshot<'_> {
     }
 
     /// Nothing if there is no room.
-    pub fn flow(&self, size: (u32, u32), motion: &Motion, is_still: bool) -> View {
+    pub(crate) fn flow(&self, size: (u32, u32), motion: &Motion, is_still: bool) -> View {
         let Some(shown) = self.flowing().filter(|_| size.0 > 0 && size.1 > 0) else {
             return View::Nothing;
         };

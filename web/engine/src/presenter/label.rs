@@ -8,7 +8,7 @@ use highwater_protocol::Micros;
 use highwater_scenario::ast::{Action, LinkRef, LinkVerb, LogDirVerb, NodeRef, ProcessVerb};
 use highwater_scenario::span::Spanned;
 
-pub fn label(action: &Action, length: Option<Micros>, lang: Lang) -> String {
+pub(crate) fn label(action: &Action, length: Option<Micros>, lang: Lang) -> String {
     let x = i18n::texts(lang);
     let words = match action {
         Action::Process { verb, node } => {
@@ -65,7 +65,7 @@ pub fn label(action: &Action, length: Option<Micros>, lang: Lang) -> String {
 }
 
 /// A line's label, with its repeats.
-pub fn fault_label(fault: &Fault, lang: Lang) -> String {
+pub(crate) fn fault_label(fault: &Fault, lang: Lang) -> String {
     let words = label(&fault.action, fault.length, lang);
     let repeated = fault.every.map(|every| i18n::texts(lang).fault_every(&words, &duration(every)));
     repeated.unwrap_or(words)

@@ -16,7 +16,7 @@ const APART: f64 = 11.0;
 
 impl Snapshot<'_> {
     /// The marks of a slider of this width, in the order of time.
-    pub fn marks(&self, width: u32) -> View {
+    pub(crate) fn marks(&self, width: u32) -> View {
         let (done, history) = (self.done, self.done.run.history());
         if width == 0 {
             return View::Nothing;
@@ -61,7 +61,7 @@ impl Snapshot<'_> {
 
 /// What the marks in the charts of a run mean, and those of the other views. Without a run, what
 /// every mark means.
-pub fn explained(
+pub(crate) fn explained(
     done: Option<&Done>,
     partition: PartitionId,
     window: (Time, Time),

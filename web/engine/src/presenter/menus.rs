@@ -45,7 +45,7 @@ impl<'a> std::ops::Deref for Menus<'a> {
 
 impl Snapshot<'_> {
     /// Nothing if its subject is no longer there.
-    pub fn menu(&self, state: &State, of: &MenuOf, picks: &Picks) -> View {
+    pub(crate) fn menu(&self, state: &State, of: &MenuOf, picks: &Picks) -> View {
         let pointed = match of {
             MenuOf::Add(Some(time)) => self.done.run.view_at(*time),
             _ => None,

@@ -22,7 +22,7 @@ impl Snapshot<'_> {
     }
 
     /// The messages drawn, and the choices.
-    pub fn messages(&self, options: &MessageOptions) -> View {
+    pub(crate) fn messages(&self, options: &MessageOptions) -> View {
         let drawn = (options.width > 0).then(|| self.done.messages(self.wanted(options)));
         let picture = drawn.as_ref().and_then(|drawn| drawn.1.as_ref()).map(|d| &d.picture);
         View::Messages(Messages {
@@ -59,7 +59,7 @@ impl Snapshot<'_> {
     }
 
     /// The message at a point of the picture.
-    pub fn message_note(&self, options: &MessageOptions, (x, y): (f64, f64)) -> View {
+    pub(crate) fn message_note(&self, options: &MessageOptions, (x, y): (f64, f64)) -> View {
         let drawn = self.done.messages(self.wanted(options));
         let Some(mark) = drawn.1.as_ref().and_then(|diagram| diagram.hit(x, y)) else {
             return View::Nothing;

@@ -17,7 +17,7 @@ const ROWS_MORE: usize = 100;
 
 impl Snapshot<'_> {
     /// The sums, the chosen records, and the availability of the partitions.
-    pub fn records(&self, chosen: Records) -> View {
+    pub(crate) fn records(&self, chosen: Records) -> View {
         let (done, names) = (self.done, self.done.names(self.lang));
         let ledger = &done.ledger;
         let found = listed(ledger, chosen.fate);

@@ -16,7 +16,7 @@ use highwater_scenario::{eras, generation};
 const LESSONS_MOST: usize = 3;
 
 /// The Kafka release whose rules apply.
-pub fn release(script: &Script, lang: Lang) -> View {
+pub(crate) fn release(script: &Script, lang: Lang) -> View {
     let lines = script.lines_read();
     View::Release(Release {
         now: eras::release(lines),
@@ -27,7 +27,7 @@ pub fn release(script: &Script, lang: Lang) -> View {
 }
 
 /// The example that a new reader sees, and some others.
-pub fn start(lang: Lang) -> View {
+pub(crate) fn start(lang: Lang) -> View {
     let first = engine::first_preset();
     // One for each of the next headings.
     let groups = engine::presets().chunk_by(|a, b| a.group == b.group);

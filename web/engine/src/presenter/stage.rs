@@ -16,7 +16,12 @@ const EPOCHS_MAX: usize = 4;
 
 impl Snapshot<'_> {
     /// `menu` is the broker whose menu is open.
-    pub fn stage(&self, (width, motion): (u32, &Motion), zoom: Zoom, menu: Option<NodeId>) -> View {
+    pub(crate) fn stage(
+        &self,
+        (width, motion): (u32, &Motion),
+        zoom: Zoom,
+        menu: Option<NodeId>,
+    ) -> View {
         let (view, run, partition) = (self.view, &self.done.run, self.partition);
         let committed =
             readout(run.history(), partition, view.time).and_then(|it| it.high_watermark);

@@ -39,7 +39,7 @@ pub(super) struct Offered {
 
 impl Snapshot<'_> {
     /// What would have helped, if someone has looked.
-    pub fn advice(&self, found: Option<&Advised>) -> View {
+    pub(crate) fn advice(&self, found: Option<&Advised>) -> View {
         found.map_or(View::Nothing, |found| {
             let harms = self.done.harms(found, self.lang);
             let mut first = self.done.first_advice(found, self.lang);
@@ -51,7 +51,7 @@ impl Snapshot<'_> {
     }
 
     /// What happened to the records, and what to do next.
-    pub fn verdict(&self, offered: Offered) -> View {
+    pub(crate) fn verdict(&self, offered: Offered) -> View {
         let Offered { lines, no_effect, next, edited, in_lesson, has_story, is_opening } = offered;
         let (x, done, totals) = (self.x, self.done, &self.done.totals);
         let lost = |(i, own): (usize, &ProducerOutcome)| {
@@ -127,7 +127,7 @@ impl Snapshot<'_> {
     }
 
     /// What each consumer group skipped and repeated, and how long it stalled.
-    pub fn groups(&self) -> View {
+    pub(crate) fn groups(&self) -> View {
         let all = self.done.plan.schedule.groups().zip(&self.done.ledger.groups);
         let rows = all.map(|((_, name), own)| {
             let (sums, stalled) = (own.sums(), own.outages.time());
@@ -157,7 +157,7 @@ impl Snapshot<'_> {
     }
 
     /// What is known so far; nothing if the run did no harm.
-    pub fn decided(&self, open: bool, known: Option<&Option<Odds>>, finished: bool) -> View {
+    pub(crate) fn decided(&self, open: bool, known: Option<&Option<Odds>>, finished: bool) -> View {
         if !self.done.is_harmful() {
             return View::Nothing;
         }

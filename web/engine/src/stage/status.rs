@@ -9,7 +9,7 @@ use highwater_sim::{Process, ReplicaState, Role};
 /// What a broker is to a partition at an instant. The controller's word and the process's state may
 /// disagree: a broker that is down stays in the ISR until its session ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Status {
+pub(crate) enum Status {
     Leader,
     InSync,
     /// Its log grows.
@@ -30,7 +30,7 @@ pub enum Status {
 }
 
 impl Status {
-    pub const ALL: [Status; 13] = [
+    pub(crate) const ALL: [Status; 13] = [
         Status::Leader,
         Status::InSync,
         Status::CatchingUp,
@@ -48,7 +48,11 @@ impl Status {
 
     /// From the recorded state and how it looks in the charts; `believes` is the epoch in which the
     /// process itself leads.
-    pub fn new(state: ReplicaState, band: Option<Class>, believes: Option<LeaderEpoch>) -> Status {
+    pub(crate) fn new(
+        state: ReplicaState,
+        band: Option<Class>,
+        believes: Option<LeaderEpoch>,
+    ) -> Status {
         let in_isr = matches!(state.role, Role::Leader | Role::InSync);
         match (state.process, state.role) {
             (_, Role::Unassigned) => Status::NoReplica,
@@ -92,16 +96,16 @@ impl Status {
         }
     }
 
-    pub fn sign(self) -> &'static str {
+    pub(crate) fn sign(self) -> &'static str {
         self.parts().0
     }
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.parts().1
     }
 
     /// Its name for people: that of its band in the charts.
-    pub fn words(self, lang: Lang) -> String {
+    pub(crate) fn words(self, lang: Lang) -> String {
         match self {
             Status::StaleLeader(epoch) => texts(lang).state_stale_leader(&epoch.to_string()),
             Status::NoReplica => texts(lang).role_none.to_owned(),

@@ -8,14 +8,14 @@ const FILE: &str = "file:";
 const SECRET_DIGITS: usize = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Reach {
+pub(crate) enum Reach {
     Public,
     /// A server on the reader's computer.
     Local,
     File,
 }
 
-pub fn reach(address: &str) -> Reach {
+pub(crate) fn reach(address: &str) -> Reach {
     let host = address.split('/').nth(2).unwrap_or_default();
     let name = host.trim_end_matches(|c: char| c.is_ascii_digit()).strip_suffix(':');
     match name.unwrap_or(host) {
@@ -28,7 +28,7 @@ pub fn reach(address: &str) -> Reach {
 /// The address for the links of the page at `own`. The path of `highwater open` gives access to the
 /// reader's file, so links from there lead where those of `highwater link` do. Links from a file
 /// lead to the public playground, if there is one.
-pub fn for_links(own: &str) -> String {
+pub(crate) fn for_links(own: &str) -> String {
     let folder = own.split('/').nth(3).unwrap_or_default();
     let is_secret = folder.len() == SECRET_DIGITS && folder.bytes().all(|b| b.is_ascii_hexdigit());
     match reach(own) {

@@ -26,7 +26,7 @@ pub(super) struct Search {
 }
 
 impl State {
-    pub fn next_step(&self) -> Next {
+    pub(crate) fn next_step(&self) -> Next {
         let Some(done) = self.done.as_ref().filter(|_| !self.is_stale()) else {
             return self.kept_next_step();
         };
@@ -80,12 +80,12 @@ impl State {
 
     /// Whether the run shown has any harm that a change of the script could prevent. In a lesson,
     /// that change can be the answer.
-    pub fn has_harms(&self) -> bool {
+    pub(crate) fn has_harms(&self) -> bool {
         self.search_for_advice.has_harms && !self.is_stale() && !self.is_learning()
     }
 
     /// What was found so far; `None` if nobody has looked.
-    pub fn advised(&self) -> Option<Shared<Advised>> {
+    pub(crate) fn advised(&self) -> Option<Shared<Advised>> {
         self.search_for_advice.found.clone()
     }
 

@@ -103,7 +103,7 @@ impl State {
     }
 
     /// Why the fault that the reader has just added or changed had no effect, if it had none.
-    pub fn no_effect(&self) -> Option<String> {
+    pub(crate) fn no_effect(&self) -> Option<String> {
         let Aftermath { text, line: Some(line), trials: None, no_effect, .. } = &self.aftermath
         else {
             return None;

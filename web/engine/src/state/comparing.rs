@@ -32,7 +32,7 @@ pub enum Stage {
 
 impl Comparison {
     /// What the page shows of it depends on these, and on the run.
-    pub fn shown(&self) -> (Stage, Option<PartitionId>) {
+    pub(crate) fn shown(&self) -> (Stage, Option<PartitionId>) {
         (self.stage.clone(), self.chosen)
     }
 }
@@ -40,7 +40,7 @@ impl Comparison {
 impl State {
     /// The partition to compare next: unless the reader chose one, that shown on the page, or the
     /// one harmed most if the failures spared that one.
-    pub fn partition_to_compare(&self) -> PartitionId {
+    pub(crate) fn partition_to_compare(&self) -> PartitionId {
         let harmed = || Some(self.done.as_ref()?.harmed_or_worst(self.partition));
         self.comparison.chosen.or_else(harmed).unwrap_or(self.partition)
     }

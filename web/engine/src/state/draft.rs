@@ -65,7 +65,7 @@ impl State {
     }
 
     /// Nothing in a lesson, whose link has no script.
-    pub fn sharing(&self) -> View {
+    pub(crate) fn sharing(&self) -> View {
         if self.lessons.place.is_some() || self.script.is_blank() {
             return View::Nothing;
         }

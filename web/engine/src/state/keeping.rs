@@ -17,7 +17,7 @@ use highwater_scenario::text;
 use highwater_scenario::title::earlier_example;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Origin {
+pub(crate) enum Origin {
     /// Nothing yet, or lines that the page offers to start from.
     #[default]
     New,
@@ -48,13 +48,13 @@ pub(super) struct Keeping {
 }
 
 /// What a script is called: as the reader named it, or by its text.
-pub fn title_of(script: &OwnScript, lang: Lang) -> String {
+pub(crate) fn title_of(script: &OwnScript, lang: Lang) -> String {
     let by_text = || engine::name(&script.text, engine::preset(&script.example), lang);
     script.given_name().map_or_else(by_text, str::to_owned)
 }
 
 impl Keeping {
-    pub fn new(page: u32) -> Keeping {
+    pub(crate) fn new(page: u32) -> Keeping {
         Keeping { page, ..Keeping::default() }
     }
 }
@@ -143,7 +143,7 @@ impl State {
     }
 
     /// What the reader has called the script.
-    pub fn given_name(&self) -> Option<&str> {
+    pub(crate) fn given_name(&self) -> Option<&str> {
         self.library.find(self.own_id()?)?.given_name()
     }
 
@@ -412,7 +412,7 @@ impl State {
 
     /// The script shown, without its text, if the reader has changed it since it was stored. A
     /// file always counts, because the page can go before the engine has read the last keys.
-    pub fn unsaved(&self) -> Option<OwnScript> {
+    pub(crate) fn unsaved(&self) -> Option<OwnScript> {
         let Origin::Own(id) = self.keeping.origin else { return None };
         let keeps = id.is_file() || self.keeping.changed && !is_blank(&self.text);
         (keeps && !self.embed && !self.is_drafting()).then(|| self.own_script(id))

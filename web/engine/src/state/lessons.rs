@@ -66,7 +66,7 @@ pub struct Lessons {
 
 impl Lessons {
     /// Takes up what [`Lessons::save`] wrote. Steps that are no more are left out later.
-    pub fn new(progress: &str) -> Lessons {
+    pub(crate) fn new(progress: &str) -> Lessons {
         let step = |text: &str| {
             let (lesson, step) = text.split_once('.')?;
             Some((lesson.parse().ok()?, step.parse().ok()?))
@@ -92,7 +92,7 @@ impl Lessons {
         Effect::SaveChoice(storage::LESSONS.to_owned(), progress)
     }
 
-    pub fn step(&self) -> Option<&Step> {
+    pub(crate) fn step(&self) -> Option<&Step> {
         let (lesson, step) = self.place?;
         self.all.get(lesson)?.steps.get(step)
     }
@@ -124,12 +124,12 @@ impl Lessons {
     }
 
     /// The file that an author's lesson comes from.
-    pub fn file(&self) -> Option<ScriptId> {
+    pub(crate) fn file(&self) -> Option<ScriptId> {
         self.own.as_ref().and_then(|own| own.file)
     }
 
     /// Ends an author's lesson, if there is one.
-    pub fn forget_own(&mut self) {
+    pub(crate) fn forget_own(&mut self) {
         if self.own.take().is_some() {
             self.place = None;
             self.all.clear();
@@ -137,17 +137,17 @@ impl Lessons {
     }
 
     /// The first step of a lesson that isn't finished.
-    pub fn unfinished(&self, lesson: usize) -> Option<usize> {
+    pub(crate) fn unfinished(&self, lesson: usize) -> Option<usize> {
         (0..self.all[lesson].steps.len()).find(|step| !self.is_finished((lesson, *step)))
     }
 
     /// Whether the reader still has to guess, and must not see the run.
-    pub fn is_guessing(&self) -> bool {
+    pub(crate) fn is_guessing(&self) -> bool {
         self.place.is_some() && self.guesses.iter().any(Option::is_none)
     }
 
     /// The step after the present one, of this lesson or the next.
-    pub fn next(&self) -> Option<(usize, usize)> {
+    pub(crate) fn next(&self) -> Option<(usize, usize)> {
         let (lesson, step) = self.place?;
         match step + 1 < self.all[lesson].steps.len() {
             true => Some((lesson, step + 1)),
@@ -353,13 +353,13 @@ impl State {
     }
 
     /// Whether the reader is in a lesson that isn't finished: nothing may give its answers away.
-    pub fn is_learning(&self) -> bool {
+    pub(crate) fn is_learning(&self) -> bool {
         let lessons = &self.lessons;
         lessons.place.is_some_and(|(lesson, _)| lessons.unfinished(lesson).is_some())
     }
 
     /// Whether the script is another one than the questions are about.
-    pub fn asks_about_other(&self) -> bool {
+    pub(crate) fn asks_about_other(&self) -> bool {
         let step = self.lessons.step().filter(|_| !self.lessons.bets.is_empty());
         step.is_some_and(|step| step.start() != *self.text)
     }
@@ -471,7 +471,7 @@ impl State {
     }
 
     /// What the reader's script must reach. Empty if there is only something to see.
-    pub fn goals(&self) -> Vec<Goal> {
+    pub(crate) fn goals(&self) -> Vec<Goal> {
         let Some(step) = self.lessons.step() else { return Vec::new() };
         let done = self.done.as_ref().filter(|_| !self.is_stale());
         let verdicts = done.map_or(&[][..], |done| &done.verdicts);

@@ -109,7 +109,7 @@ impl State {
         preset_of(&text).filter(is_it).map_or(text, |preset| preset.script_in(self.lang))
     }
 
-    pub fn appearance(&self) -> Appearance {
+    pub(crate) fn appearance(&self) -> Appearance {
         let (embed, lang, theme, shortcuts) = (self.embed, self.lang, self.theme, self.shortcuts);
         Appearance { embed, lang, theme, shortcuts }
     }
@@ -146,23 +146,23 @@ impl State {
     }
 
     /// Whether the picture has all partitions; `None` if the run has no such overview.
-    pub fn is_whole(&self) -> Option<bool> {
+    pub(crate) fn is_whole(&self) -> Option<bool> {
         ClusterPicture::has_overview(&self.done.as_ref()?.run).then_some(!self.is_partition_alone)
     }
 
     /// The partition shown, and whether the picture has all others too.
-    pub fn pictured(&self) -> (PartitionId, bool) {
+    pub(crate) fn pictured(&self) -> (PartitionId, bool) {
         (self.partition, self.is_whole() == Some(true))
     }
 
     /// Whether the reader may change the script through the picture.
-    pub fn has_controls(&self) -> bool {
+    pub(crate) fn has_controls(&self) -> bool {
         let only_watches =
             self.lessons.step().is_some_and(|it| it.goal.is_empty()) && !self.editing;
         !(self.is_guest || self.is_receiving() || self.lessons.is_guessing() || only_watches)
     }
 
-    pub fn flowing(&self) -> Option<Rc<Flowing>> {
+    pub(crate) fn flowing(&self) -> Option<Rc<Flowing>> {
         self.done.as_ref()?.flowing(self.pictured(), self.has_controls(), self.lang)
     }
 }

@@ -38,7 +38,7 @@ pub enum LossSearch {
 
 impl State {
     /// Whether the script can be searched: it runs to its end.
-    pub fn can_search_losses(&self) -> bool {
+    pub(crate) fn can_search_losses(&self) -> bool {
         let done = self.done.as_ref().filter(|_| self.script.runs());
         done.is_some_and(|done| done.cut_short.is_none())
     }

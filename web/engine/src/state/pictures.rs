@@ -82,7 +82,7 @@ impl State {
     }
 
     /// The picture of a form as an SVG document, which carries its script.
-    pub fn picture(&self, form: Share, theme: Option<Theme>) -> Option<String> {
+    pub(crate) fn picture(&self, form: Share, theme: Option<Theme>) -> Option<String> {
         let svg = match form {
             Share::Slide | Share::SlidePng | Share::Animation => self.sheet(form, theme)?,
             _ => self.with_card(theme, self.zoom_window(), |card| card.still(self.time))?,
@@ -91,7 +91,7 @@ impl State {
     }
 
     /// The frames of the GIF, each with its milliseconds.
-    pub fn film(&self, theme: Theme) -> Option<Vec<(String, u32)>> {
+    pub(crate) fn film(&self, theme: Theme) -> Option<Vec<(String, u32)>> {
         let done = self.done.as_ref()?;
         let steps = if self.is_learning() { Vec::new() } else { done.steps(self.lang) };
         // A zoom must not leave a note out.
@@ -121,7 +121,7 @@ impl State {
         }))
     }
 
-    pub fn picture_name(&self, form: Share) -> String {
+    pub(crate) fn picture_name(&self, form: Share) -> String {
         let ending = match form {
             Share::Slide => "-slide.svg",
             Share::SlidePng => "-slide.png",

@@ -115,7 +115,7 @@ impl State {
     }
 
     /// The chosen speed: the model's microseconds in a second.
-    pub fn rate(&self) -> u64 {
+    pub(crate) fn rate(&self) -> u64 {
         // A zoomed window takes four seconds at least.
         let second = self.zoomed().map_or(u64::MAX, |it| (it.to.0 - it.from.0) / 4).min(1_000_000);
         u64::from(SPEEDS[self.plain_speed()]) * second / 4
@@ -139,7 +139,7 @@ impl State {
     }
 
     /// How the picture moves. The messages of a step are drawn as if the clock stood still.
-    pub fn motion(&self) -> Motion {
+    pub(crate) fn motion(&self) -> Motion {
         match self.flowing().filter(|_| self.playing.is_some() && self.step_shown().is_none()) {
             None => Motion::Paused,
             Some(own) if self.speed == SLOW_AT_FAULTS => {

@@ -389,7 +389,7 @@ impl State {
     }
 
     /// Whether there is a step that was taken back without the full editor, which doesn't know it.
-    pub fn can_redo(&self) -> bool {
+    pub(crate) fn can_redo(&self) -> bool {
         self.redo.last().is_some_and(|(before, _)| *before == self.text)
     }
 

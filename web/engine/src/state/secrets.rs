@@ -15,7 +15,7 @@ impl<K> Default for Wholes<K> {
 
 impl<K: PartialEq> Wholes<K> {
     /// What to store of a text.
-    pub fn masked(&mut self, key: K, text: &AttrValue) -> AttrValue {
+    pub(crate) fn masked(&mut self, key: K, text: &AttrValue) -> AttrValue {
         self.0.retain(|(of, _)| *of != key);
         let masked = mask(text);
         if *masked == **text {
@@ -26,7 +26,7 @@ impl<K: PartialEq> Wholes<K> {
     }
 
     /// What to show of a stored text, which another page may have changed since.
-    pub fn whole(&self, key: &K, stored: &str) -> String {
+    pub(crate) fn whole(&self, key: &K, stored: &str) -> String {
         let own = self.0.iter().find(|(of, whole)| of == key && mask(whole) == stored);
         own.map_or(stored, |(_, whole)| whole).to_owned()
     }

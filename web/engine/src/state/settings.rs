@@ -36,7 +36,7 @@ impl State {
     }
 
     /// Whether undo and redo are possible; `None` once the full editor keeps the history.
-    pub fn plain_steps(&self) -> Option<[bool; 2]> {
+    pub(crate) fn plain_steps(&self) -> Option<[bool; 2]> {
         (!self.editor).then_some([!self.undo.is_empty(), self.can_redo()])
     }
 
@@ -116,7 +116,7 @@ impl State {
         }
     }
 
-    pub fn topic_shown(&self) -> Option<String> {
+    pub(crate) fn topic_shown(&self) -> Option<String> {
         let partition = self.done.as_ref()?.roster.partition(self.partition);
         let (topic, _) = partition.rsplit_once('/')?;
         Some(topic.to_owned())

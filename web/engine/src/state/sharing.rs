@@ -31,7 +31,7 @@ fn encode(text: &str) -> Result<String, LinkError> {
 
 impl State {
     /// The fragment that leads to the script and the instant shown, by the link last made.
-    pub fn fragment(&self) -> String {
+    pub(crate) fn fragment(&self) -> String {
         self.link
             .as_ref()
             .map_or_else(String::new, |(_, script)| self.fragment_to(script, self.is_receiving()))
@@ -125,13 +125,13 @@ impl State {
     }
 
     /// Length of the link to the script, in characters; `None` while it is not made yet.
-    pub fn link_length(&self) -> Option<usize> {
+    pub(crate) fn link_length(&self) -> Option<usize> {
         let (text, link) = self.link.as_ref()?;
         (*text == self.text).then_some(link.len())
     }
 
     /// What the menu says about the link and the pictures: how they differ from what is shown.
-    pub fn caveats(&self) -> String {
+    pub(crate) fn caveats(&self) -> String {
         let (x, done) = (self.texts(), self.done.as_ref().filter(|_| !self.has_errors()));
         let is_lesson = self.lessons.place.is_some();
         let all = [
@@ -209,7 +209,7 @@ impl State {
     }
 
     /// The title for a reader who hasn't seen the script.
-    pub fn title_for_others(&self) -> String {
+    pub(crate) fn title_for_others(&self) -> String {
         match self.given_name() {
             Some(name) => name.to_owned(),
             None if self.lessons.place.is_some() => self.name.clone(),

@@ -25,14 +25,14 @@ pub(super) struct Stepping {
 }
 
 impl State {
-    pub fn step_shown(&self) -> Option<&Step> {
+    pub(crate) fn step_shown(&self) -> Option<&Step> {
         let is_now =
             |step: &&Step| (step.begins..=step.time).contains(&self.time) && !self.pictured().1;
         self.stepping.path.last().filter(is_now)
     }
 
     /// The instant whose caption is shown.
-    pub fn caption_time(&self) -> Time {
+    pub(crate) fn caption_time(&self) -> Time {
         if self.playing.flatten().is_some() {
             self.stepping.caption.min(self.time)
         } else {

@@ -23,7 +23,7 @@ impl State {
     }
 
     /// Those that the partition shown allows.
-    pub fn suggestions(&self) -> Vec<Entry> {
+    pub(crate) fn suggestions(&self) -> Vec<Entry> {
         let (Some(plan), Some(shown)) = (self.script.plan(), self.partition_shown()) else {
             return Vec::new();
         };

@@ -29,22 +29,22 @@ pub struct Swept {
 }
 
 impl Sweep {
-    pub fn stop(&mut self) {
+    pub(crate) fn stop(&mut self) {
         self.work = None;
     }
 
-    pub fn is_running(&self) -> bool {
+    pub(crate) fn is_running(&self) -> bool {
         self.work.is_some()
     }
 
     /// Changes when the page has to show it anew: at most once for each hundredth of the runs.
-    pub fn version(&self) -> (u32, bool, Option<usize>) {
+    pub(crate) fn version(&self) -> (u32, bool, Option<usize>) {
         let share = |it: &Rc<Swept>| it.cells.borrow().len() * 100 / it.variations.runs();
         (self.count, self.is_running(), self.swept.as_ref().map(share))
     }
 
     /// The number of the run that has this script.
-    pub fn opened(&self, text: &str) -> Option<usize> {
+    pub(crate) fn opened(&self, text: &str) -> Option<usize> {
         self.opened.as_ref().filter(|(_, script)| script == text).map(|(number, _)| *number)
     }
 }

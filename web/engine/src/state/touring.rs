@@ -21,7 +21,7 @@ pub struct Touring {
 
 impl State {
     /// Whether the page is the receiver's screen. A frame keeps its controls.
-    pub fn is_receiving(&self) -> bool {
+    pub(crate) fn is_receiving(&self) -> bool {
         self.tour.is_told && !self.embed
     }
 
@@ -53,7 +53,7 @@ impl State {
     }
 
     /// The author's nearby notes. A narrated run without any stops at the steps of its story.
-    pub fn stops(&self) -> Vec<Stop> {
+    pub(crate) fn stops(&self) -> Vec<Stop> {
         match self.done.as_ref().filter(|_| !self.lessons.is_guessing()) {
             Some(done) if done.notes().is_empty() && self.tour.is_told => done.steps(self.lang),
             Some(done) => self.notes_of(done),
@@ -77,7 +77,7 @@ impl State {
     }
 
     /// Whether playing goes on from the instant shown, and not from the start.
-    pub fn is_on_tour(&self) -> bool {
+    pub(crate) fn is_on_tour(&self) -> bool {
         self.tour.is_begun && self.time < self.horizon()
     }
 

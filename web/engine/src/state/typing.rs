@@ -9,7 +9,7 @@ use crate::shared::Shared;
 use crate::view::{Next, Problem};
 
 #[derive(Clone, PartialEq)]
-pub struct Typing {
+pub(crate) struct Typing {
     /// The problems from before the first key: each one's code, and the text of its line.
     known: Vec<(AttrValue, String)>,
     had_errors: bool,
@@ -39,12 +39,12 @@ impl State {
         }
     }
 
-    pub fn typing(&self) -> Option<Typing> {
+    pub(crate) fn typing(&self) -> Option<Typing> {
         self.typing.clone()
     }
 
     /// The problems of the script: those that are shown, and those that wait.
-    pub fn sorted_problems(&self) -> (Vec<Problem>, Vec<Problem>) {
+    pub(crate) fn sorted_problems(&self) -> (Vec<Problem>, Vec<Problem>) {
         let is_shown = |problem: &Problem| match &self.typing {
             Some(typing) => typing.known.contains(&identity(problem, &self.script)),
             None => true,
@@ -52,12 +52,12 @@ impl State {
         self.script.problems(self.lang).into_iter().partition(is_shown)
     }
 
-    pub fn shown_problems(&self) -> Vec<Problem> {
+    pub(crate) fn shown_problems(&self) -> Vec<Problem> {
         self.sorted_problems().0
     }
 
     /// Whether the script has errors only since the reader began this line.
-    pub fn is_half_typed(&self) -> bool {
+    pub(crate) fn is_half_typed(&self) -> bool {
         let was_sound = self.typing.as_ref().is_some_and(|typing| !typing.had_errors);
         was_sound && self.script.problem_count(true) > 0
     }

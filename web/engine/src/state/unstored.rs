@@ -46,7 +46,7 @@ impl State {
     }
 
     /// What the page says of the last work that wasn't stored.
-    pub fn unstored_notice(&self) -> Option<String> {
+    pub(crate) fn unstored_notice(&self) -> Option<String> {
         let Unstored { id, title, .. } = self.unstored.iter().rfind(|it| !it.is_settled)?;
         Some(match id.is_some_and(ScriptId::is_file) {
             true => self.texts().file_not_saved(title),

@@ -12,7 +12,7 @@ fn fitted(start: f64, length: f64, end: Time) -> Option<Window> {
 
 impl State {
     /// What the reader has zoomed to; `None` for the whole run.
-    pub fn zoomed(&self) -> Option<Window> {
+    pub(crate) fn zoomed(&self) -> Option<Window> {
         self.window
     }
 

@@ -9,14 +9,14 @@ use highwater_explain::why::{StageKind, Why};
 use highwater_protocol::{Offset, Time, order};
 use highwater_sim::ledger::{Answer, Presence, RecordRun, Span, TransactionFate};
 
-pub struct FateWriter<'a> {
+pub(crate) struct FateWriter<'a> {
     pub why: Why<'a>,
     pub sentences: Sentences,
     pub names: Names,
     pub texts: &'static Texts,
 }
 
-pub fn span((from, to): Span) -> String {
+pub(crate) fn span((from, to): Span) -> String {
     let (first, last) = (short_instant(from), short_instant(to));
     match first == last {
         true => first,
@@ -26,7 +26,7 @@ pub fn span((from, to): Span) -> String {
 
 impl FateWriter<'_> {
     /// Where records are or were: partition and offsets.
-    pub fn place(&self, listed: &Listed) -> String {
+    pub(crate) fn place(&self, listed: &Listed) -> String {
         let records = &listed.records;
         let partition = records.partition.map(|id| self.names.partition(id).to_owned());
         let places = records.place.zip(listed.last_offset);
@@ -45,14 +45,14 @@ impl FateWriter<'_> {
         parts.join(" · ")
     }
 
-    pub fn story(&self, producer: usize, records: &RecordRun) -> String {
+    pub(crate) fn story(&self, producer: usize, records: &RecordRun) -> String {
         let parts = self.stages(producer, records, Vec::new()).into_iter().map(|stage| stage.1);
         parts.collect::<Vec<_>>().join(self.texts.fate_separator)
     }
 
     /// The parts of the story with their instants, among those that are given. What has to do with
     /// a harm comes from the stages that `why` tells.
-    pub fn stages(
+    pub(crate) fn stages(
         &self,
         producer: usize,
         records: &RecordRun,

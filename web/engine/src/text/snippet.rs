@@ -4,7 +4,7 @@ use highwater_scenario::title::TITLE_MAX;
 
 /// A frame with the playground at `address`, for HTML, or for MDX and other JSX, which take styles
 /// as an object. `height` is in CSS pixels.
-pub fn frame(address: &str, title: &str, height: u32, is_jsx: bool) -> String {
+pub(crate) fn frame(address: &str, title: &str, height: u32, is_jsx: bool) -> String {
     let (address, title) = (attribute(address), attribute(title));
     let end = match is_jsx {
         true => "style={{ border: 0 }}\n/>",
@@ -22,7 +22,7 @@ fn attribute(text: &str) -> String {
     text.replace('<', "&lt;").replace('>', "&gt;").replace('{', "&#123;")
 }
 
-pub fn markdown(picture: &str, words: &str, address: &str) -> String {
+pub(crate) fn markdown(picture: &str, words: &str, address: &str) -> String {
     let mut plain = String::new();
     for c in words.chars() {
         if "\\[]`*_<>&~|${}".contains(c) {
@@ -37,7 +37,7 @@ pub fn markdown(picture: &str, words: &str, address: &str) -> String {
 
 /// The name of a file for what has this title, without its ending: letters and digits of any
 /// script, and hyphens.
-pub fn file_name(title: &str) -> String {
+pub(crate) fn file_name(title: &str) -> String {
     let plain = |c: char| if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' };
     // Most file systems take 255 bytes.
     let plain: String = title.chars().take(TITLE_MAX).map(plain).collect();

@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// The width of a digit in CSS pixels, rounded up.
 const LETTER: f64 = 7.0;
 
-pub struct Pill {
+pub(crate) struct Pill {
     words: String,
     left: f64,
     width: f64,
@@ -18,7 +18,7 @@ pub struct Pill {
 
 impl Pill {
     /// `wall` is the instant by the wall clock, if the axis shows that.
-    pub fn new(drawing: &Drawing, time: Time, wall: Option<&str>) -> Pill {
+    pub(crate) fn new(drawing: &Drawing, time: Time, wall: Option<&str>) -> Pill {
         let decimals = match drawing.axis.to.since(drawing.axis.from).0 {
             ..20_000 => 4,
             20_000..3_000_000 => 3,
@@ -35,7 +35,7 @@ impl Pill {
     }
 
     /// Hides the labels of the axis that it would touch, and shows the others.
-    pub fn make_room(&self, canvas: &NodeRef) -> Option<()> {
+    pub(crate) fn make_room(&self, canvas: &NodeRef) -> Option<()> {
         let labels = canvas.cast::<Element>()?.query_selector_all("text.time").ok()?;
         for index in 0..labels.length() {
             let label: Element = labels.get(index)?.unchecked_into();
@@ -47,7 +47,7 @@ impl Pill {
         Some(())
     }
 
-    pub fn draw(&self, drawing: &Drawing, time: Time) -> Html {
+    pub(crate) fn draw(&self, drawing: &Drawing, time: Time) -> Html {
         let x = drawing.axis.x_of(time) as i32;
         let piece = |(from, to): (i32, i32)| {
             html! { <i style={format!("top:{from}px;height:{}px", to - from)} /> }

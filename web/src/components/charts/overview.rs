@@ -8,7 +8,7 @@ use crate::text::Num;
 use crate::view::{Drawing, PartitionRow};
 use yew::prelude::*;
 
-pub fn rows(ui: &Ui, drawing: &Drawing, x: &'static Texts) -> Html {
+pub(crate) fn rows(ui: &Ui, drawing: &Drawing, x: &'static Texts) -> Html {
     let rows = &drawing.rows;
     let Some((first, last)) = rows.first().zip(rows.last()) else { return Html::default() };
     let id = |index: usize| format!("overview-{index}");

@@ -7,7 +7,12 @@ use highwater_protocol::NodeId;
 use yew::prelude::*;
 
 /// A line, and a box beside it that stays within the picture. `y` is the height of the pointer.
-pub fn readout(drawing: &Drawing, read: &Readout, y: Option<f64>, x: &'static Texts) -> Html {
+pub(crate) fn readout(
+    drawing: &Drawing,
+    read: &Readout,
+    y: Option<f64>,
+    x: &'static Texts,
+) -> Html {
     let Readout { time, when, note, leader, isr, committed, replicas, more } = read;
     let row = |(name, value): (&'static str, &String)| {
         html! { <tr><th scope="row">{ name }</th><td colspan="2">{ value }</td></tr> }

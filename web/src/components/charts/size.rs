@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// Width of the element in CSS pixels, 0 until it is there; and its height, where the style sheet
 /// wants it filled (`--fit: 1`) rather than to grow with its content.
 #[hook]
-pub fn use_size(node: &NodeRef) -> (u32, Option<u32>) {
+pub(crate) fn use_size(node: &NodeRef) -> (u32, Option<u32>) {
     let size = use_mut_ref(|| (0, None));
     let (known, redraw, store) = (size.clone(), use_force_update(), use_store());
     let measure = use_callback(node.clone(), move |(), node| {

@@ -9,13 +9,13 @@ use highwater_protocol::Time;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct TableProps {
+pub(crate) struct TableProps {
     pub time: Time,
 }
 
 /// Closed at first; what is closed costs nothing.
 #[component]
-pub fn TablePanel(props: &TableProps) -> Html {
+pub(crate) fn TablePanel(props: &TableProps) -> Html {
     let (_, x) = use_ui();
     let (open, switch) = use_switch();
     html! {

@@ -5,12 +5,12 @@ use crate::view::{Bounds, Query, Size, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct ValuesProps {
+pub(crate) struct ValuesProps {
     pub size: Size,
 }
 
 #[component]
-pub fn Values(props: &ValuesProps) -> Html {
+pub(crate) fn Values(props: &ValuesProps) -> Html {
     let view = use_view(Query::Values(props.size));
     let View::Values(values) = &*view else { return Html::default() };
     let value = |([left, top, ..], words): &(Bounds, String)| {

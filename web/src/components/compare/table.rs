@@ -22,7 +22,7 @@ fn columns(x: &'static Texts) -> [Column; 10] {
 }
 
 /// The table.
-pub fn table(rows: &[Scheme], x: &'static Texts) -> Html {
+pub(crate) fn table(rows: &[Scheme], x: &'static Texts) -> Html {
     let columns = columns(x);
     let head = |(name, help): &Column| {
         let title = (!help.is_empty()).then_some(*help);

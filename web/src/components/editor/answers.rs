@@ -23,7 +23,7 @@ fn ask(store: &Store, want: &Query) -> JsValue {
 
 /// Answers the editor's questions from the `store`; changes go to `on`. `steps` hears whether
 /// undo and redo are possible.
-pub fn answers(
+pub(crate) fn answers(
     store: &Store,
     port: &Shared<Port>,
     on: Callback<Msg>,
@@ -76,7 +76,7 @@ pub fn answers(
 }
 
 /// Lets the editor begin with its words marked, so that it looks like the plain script at once.
-pub async fn add_tokens(answers: &Object, store: &Store, port: &Port) {
+pub(crate) async fn add_tokens(answers: &Object, store: &Store, port: &Port) {
     let text = port.text();
     let asked: Promise = ask(store, &Query::Tokens(text.clone())).unchecked_into();
     if let Ok(tokens) = wasm_bindgen_futures::JsFuture::from(asked).await
@@ -134,15 +134,15 @@ fn entries(all: &[ValueEntry]) -> JsValue {
 }
 
 /// A message in the form in which the editor sends it back.
-pub fn message(msg: &Msg) -> JsValue {
+pub(crate) fn message(msg: &Msg) -> JsValue {
     Uint8Array::from(&encode(msg)[..]).into()
 }
 
-pub fn strings(all: &[String]) -> Array {
+pub(crate) fn strings(all: &[String]) -> Array {
     all.iter().map(JsValue::from).collect()
 }
 
-pub fn object(members: &[(&str, JsValue)]) -> Object {
+pub(crate) fn object(members: &[(&str, JsValue)]) -> Object {
     let object = Object::new();
     for (name, value) in members {
         // A fresh object takes any member.

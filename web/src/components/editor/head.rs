@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// Leads to the worst problem, whose line can be out of sight. If that is in an unfinished line,
 /// it says that the run on screen is an earlier one.
-pub fn status(ui: &Ui, found: &Problems, x: &Texts) -> Html {
+pub(crate) fn status(ui: &Ui, found: &Problems, x: &Texts) -> Html {
     let count = || x.problem_count(&count(found.count() as u64));
     let error = found.list.iter().find(|it| it.error);
     let (class, id, words, (line, column)) = match (error, found.unfinished, found.list.first()) {
@@ -25,7 +25,7 @@ pub fn status(ui: &Ui, found: &Problems, x: &Texts) -> Html {
 }
 
 /// `steps` says whether there is something to undo, and to redo.
-pub fn head(ui: &Ui, status: Html, steps: [bool; 2], settings: bool, x: &Texts) -> Html {
+pub(crate) fn head(ui: &Ui, status: Html, steps: [bool; 2], settings: bool, x: &Texts) -> Html {
     let step = |id: &'static str, act: &'static str, words: &'static str, msg| {
         html! {
             <button class="link" onclick={ui.say(msg)} data-testid={id} data-act={act}>

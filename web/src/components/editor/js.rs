@@ -57,7 +57,7 @@ extern "C" {
 }
 
 /// Loads the module; fails where there is no network, or no permission.
-pub async fn load() -> Result<Module, JsValue> {
+pub(crate) async fn load() -> Result<Module, JsValue> {
     let module = JsFuture::from(import()?).await?;
     Ok(module.unchecked_into())
 }

@@ -7,12 +7,12 @@ use crate::view::MenuOf;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct AddMenuProps {
+pub(crate) struct AddMenuProps {
     pub overlay: Option<Overlay>,
 }
 
 #[component]
-pub fn AddMenu(props: &AddMenuProps) -> Html {
+pub(crate) fn AddMenu(props: &AddMenuProps) -> Html {
     let (ui, _) = use_ui();
     let open = match props.overlay {
         Some(Overlay::AddFault(time)) => Some(MenuOf::Add(time)),

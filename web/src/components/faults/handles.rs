@@ -38,7 +38,7 @@ fn keys(ctx: &Context<Track>, grip: DragHandle) -> Callback<KeyboardEvent> {
 
 impl Track {
     /// `tab` is the handle that Tab leads to.
-    pub fn spot(
+    pub(crate) fn spot(
         &self,
         ctx: &Context<Track>,
         axis: Axis,
@@ -87,7 +87,7 @@ impl Track {
     }
 
     /// The menu of a fault, or the list of those that stand together, if one is open.
-    pub fn menu(&self, ctx: &Context<Track>, spots: &[Spot]) -> Option<Html> {
+    pub(crate) fn menu(&self, ctx: &Context<Track>, spots: &[Spot]) -> Option<Html> {
         let (grip, of) = match ctx.props().overlay.clone()? {
             Overlay::Fault(line) => (DragHandle { line, end: false }, MenuOf::Fault(line)),
             Overlay::Bundle(lines) => {

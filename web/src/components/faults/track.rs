@@ -17,7 +17,7 @@ use web_sys::{Element, Node};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct FaultTrackProps {
+pub(crate) struct FaultTrackProps {
     pub axis: TimeAxis,
     /// The middle of its row in the charts.
     pub y: f64,
@@ -29,7 +29,7 @@ pub struct FaultTrackProps {
 }
 
 #[component]
-pub fn FaultTrack(props: &FaultTrackProps) -> Html {
+pub(crate) fn FaultTrack(props: &FaultTrackProps) -> Html {
     let (ui, _) = use_ui();
     let TimeAxis { from, to, x0, x1 } = props.axis;
     let axis = Axis { width: x1 - x0, from, to };
@@ -206,19 +206,19 @@ impl Component for Track {
 }
 
 impl Track {
-    pub fn faults(&self) -> &[Fault] {
+    fn faults(&self) -> &[Fault] {
         match &*self.faults {
             View::Faults(faults) => faults,
             _ => &[],
         }
     }
 
-    pub fn fault(&self, line: u32) -> Option<&Fault> {
+    pub(crate) fn fault(&self, line: u32) -> Option<&Fault> {
         self.faults().iter().find(|fault| fault.line == line)
     }
 
     /// When one end of a fault is now.
-    pub fn time_of(&self, grip: DragHandle) -> Option<Time> {
+    pub(crate) fn time_of(&self, grip: DragHandle) -> Option<Time> {
         let held = self.held.filter(|held| held.grip == grip).map(|held| held.time);
         let fault = self.fault(grip.line)?;
         held.or(if grip.end { fault.end() } else { Some(fault.time) })

@@ -6,13 +6,13 @@ use crate::view::{Query, View};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
-pub struct CaptionProps {
+pub(crate) struct CaptionProps {
     /// Whether the picture has all partitions; `None` if there is only one.
     pub is_whole: Option<bool>,
 }
 
 #[component]
-pub fn Caption(props: &CaptionProps) -> Html {
+pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let ((ui, x), view) = (use_ui(), use_view(Query::Caption));
     let words = highwater_words::flow(ui.lang);
     let View::Caption(caption) = &*view else { return html! { <p class="caption" /> } };

@@ -13,7 +13,7 @@ use yew::prelude::*;
 type Pick = Callback<(NodeId, Option<f64>)>;
 
 #[derive(Properties, PartialEq)]
-pub struct NodesProps {
+pub(crate) struct NodesProps {
     pub targets: Rc<[Target]>,
     pub open: Option<Node>,
     /// Otherwise only the partitions have buttons.
@@ -22,7 +22,7 @@ pub struct NodesProps {
 }
 
 /// The offset of the cell at a place of a log, or else of its last one.
-pub fn offset_at(view: &View, broker: NodeId, share: Option<f64>) -> Option<Offset> {
+pub(crate) fn offset_at(view: &View, broker: NodeId, share: Option<f64>) -> Option<Offset> {
     let View::Flow(cluster) = view else { return None };
     let (_, cells) = cluster.cells.iter().find(|(own, _)| *own == broker)?;
     let cell = share.map_or(cells.last(), |share| cells.iter().find(|(edge, _)| share <= *edge));
@@ -39,7 +39,7 @@ fn leads_to(node: Node, open: Node) -> bool {
 }
 
 #[component]
-pub fn Nodes(props: &NodesProps) -> Html {
+pub(crate) fn Nodes(props: &NodesProps) -> Html {
     let (ui, _) = use_ui();
     let targets = props.targets.iter().filter(|target| match target.node {
         Node::Partition(_) => true,

@@ -13,14 +13,14 @@ use yew::prelude::*;
 const FIRST: usize = 10;
 
 #[derive(Properties, PartialEq)]
-pub struct OwnScriptsProps {
+pub(crate) struct OwnScriptsProps {
     pub view: Shared<View>,
     pub list: NodeRef,
     pub found: bool,
 }
 
 #[component]
-pub fn OwnScripts(props: &OwnScriptsProps) -> Html {
+pub(crate) fn OwnScripts(props: &OwnScriptsProps) -> Html {
     let ((_, x), is_whole) = (use_ui(), use_state(|| false));
     let (list, found) = (&props.list, props.found);
     use_effect_with(*is_whole, |is_whole| {

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// The part of its time in which each partition had a leader, could take acks=all, and took
 /// the producers' writes.
-pub fn availability(ui: &Ui, records: &Records, x: &'static Texts) -> Html {
+pub(crate) fn availability(ui: &Ui, records: &Records, x: &'static Texts) -> Html {
     if records.availability.is_empty() && records.always == 0 {
         return Html::default();
     }
@@ -71,7 +71,7 @@ fn cell(ui: &Ui, served: &Served, x: &'static Texts) -> Html {
 }
 
 /// How long acknowledgements took, a producer a row.
-pub fn latencies(records: &Records, x: &'static Texts) -> Html {
+pub(crate) fn latencies(records: &Records, x: &'static Texts) -> Html {
     let of = |percent: &str| x.latency_of(percent);
     let row = |Latency { producer, records, within }: &Latency| {
         html! {

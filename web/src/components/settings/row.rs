@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The entry of a list that asks for a field to type in.
 const OTHER: &str = "…";
 
-pub struct Row<'a> {
+pub(crate) struct Row<'a> {
     pub ui: &'a Ui,
     pub x: &'static Texts,
     pub group: &'a SettingGroup,
@@ -23,7 +23,7 @@ pub struct Row<'a> {
 }
 
 impl Row<'_> {
-    pub fn draw(&self) -> Html {
+    pub(crate) fn draw(&self) -> Html {
         let Setting { id, label, input, note, help, is_default, .. } = self.setting;
         let (owner, key) = (self.group.owner.clone(), label.clone());
         let put = self.ui.on.reform(move |value| Msg::Put(owner.clone(), key.clone(), value));

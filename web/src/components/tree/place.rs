@@ -9,7 +9,7 @@ const GAP: f64 = 6.0;
 const INSET: f64 = 9.0;
 
 /// Places the panels that the style sheet shows, all within the window. Returns the last one.
-pub fn panels(tree: &Element, opener: &str) -> Option<HtmlElement> {
+pub(crate) fn panels(tree: &Element, opener: &str) -> Option<HtmlElement> {
     let (root, all) = (dom::query("html")?, tree.query_selector_all(".popup").ok()?);
     let (right, bottom) =
         (f64::from(root.client_width()) - GAP, f64::from(root.client_height()) - GAP);

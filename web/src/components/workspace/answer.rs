@@ -11,7 +11,7 @@ use crate::msg::Msg;
 use crate::workspace::Workspace;
 use yew::prelude::*;
 
-pub fn verdict(own: &Workspace, answer: &Answer, lang: Lang) -> Html {
+pub(crate) fn verdict(own: &Workspace, answer: &Answer, lang: Lang) -> Html {
     let stale = (!own.is_current()).then_some("stale");
     let is_long = answer.sentence.chars().count() > 90;
     let cited = |index: usize| -> Html {
@@ -52,7 +52,7 @@ fn button(Action { id, words, does }: &Action, class: &'static str) -> Html {
 }
 
 /// One is open, and the picture shows that one.
-pub fn findings(own: &Workspace, answer: &Answer, lang: Lang) -> Html {
+pub(crate) fn findings(own: &Workspace, answer: &Answer, lang: Lang) -> Html {
     let finding = |(index, finding): (usize, &Item)| {
         let is_open = index == own.chosen;
         html! {
@@ -79,7 +79,7 @@ pub fn findings(own: &Workspace, answer: &Answer, lang: Lang) -> Html {
     }
 }
 
-pub fn sections(own: &Workspace, sections: &[Section], lang: Lang) -> Html {
+pub(crate) fn sections(own: &Workspace, sections: &[Section], lang: Lang) -> Html {
     let section = |section: &Section| match section.heading.is_empty() {
         true => items(own, &section.items, lang),
         false => html! {

@@ -11,7 +11,7 @@ use crate::view::{BeforeAfter, Pair};
 use crate::workspace::Applied;
 use yew::prelude::*;
 
-pub fn applied(Applied { patch, counts, .. }: &Applied, now: &Answer, lang: Lang) -> Html {
+pub(crate) fn applied(Applied { patch, counts, .. }: &Applied, now: &Answer, lang: Lang) -> Html {
     let x = i18n::texts(lang);
     let pair = |((name, before), (_, after)): (&(String, usize), &(String, usize))| Pair {
         name: name.clone(),

@@ -20,13 +20,13 @@ fn sender(store: &Store) -> Callback<Msg> {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct GuestProps {
+pub(crate) struct GuestProps {
     pub fragment: String,
 }
 
 /// A script that the engine runs beside the reader's.
 #[component]
-pub fn Guest(props: &GuestProps) -> Html {
+pub(crate) fn Guest(props: &GuestProps) -> Html {
     let (host, store) = (use_store(), (*use_state(Store::aside)).clone());
     let (guest, fragment) = (store.clone(), props.fragment.clone());
     use_effect_with((), move |()| {
@@ -44,14 +44,14 @@ pub fn Guest(props: &GuestProps) -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-pub struct LoggedProps {
+pub(crate) struct LoggedProps {
     pub store: Store,
     pub answer: Shared<Answer>,
 }
 
 /// The charts of logs, which the readers draw.
 #[component]
-pub fn Logged(props: &LoggedProps) -> Html {
+pub(crate) fn Logged(props: &LoggedProps) -> Html {
     html! { <Aside store={props.store.clone()}><Observed answer={props.answer.clone()} /></Aside> }
 }
 

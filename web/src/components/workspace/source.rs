@@ -14,7 +14,7 @@ use crate::workspace::{self, Workspace};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-pub fn source(ui: &Ui, own: &Workspace) -> Html {
+pub(crate) fn source(ui: &Ui, own: &Workspace) -> Html {
     let (x, t) = (i18n::texts(ui.lang), highwater_words::bring(ui.lang));
     let back = ui.on.reform(|_: MouseEvent| {
         dom::focus("[data-testid=presets]");
@@ -159,7 +159,7 @@ fn shown_file(own: &Workspace, lang: Lang) -> Html {
     }
 }
 
-pub fn copy(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
+pub(crate) fn copy(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
     let (x, text) = (i18n::texts(lang), text.to_owned());
     let copied = x.file_copied(name);
     Callback::from(move |_| {
@@ -173,7 +173,7 @@ pub fn copy(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
     })
 }
 
-pub fn save(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
+pub(crate) fn save(name: &str, text: &str, lang: Lang) -> Callback<MouseEvent> {
     let (name, text) = (name.to_owned(), text.to_owned());
     changing(move |it| {
         let pasted = it.answer.iter().flat_map(|it| &it.saved_names).find(|it| it.0 == name);

@@ -40,7 +40,7 @@ fn text_class(marks: &Marks) -> Class {
 }
 
 impl Labels {
-    pub fn new(plot: Rect) -> Labels {
+    pub(crate) fn new(plot: Rect) -> Labels {
         Labels { plot, lines: Vec::new(), marks: Vec::new(), taken: Vec::new() }
     }
 
@@ -49,7 +49,7 @@ impl Labels {
         Rect { x: x.min(self.plot.right() - width - 1.0).max(self.plot.x), y, width, height: LINE }
     }
 
-    pub fn is_free(&self, place: &Rect) -> bool {
+    pub(crate) fn is_free(&self, place: &Rect) -> bool {
         self.plot.contains(place)
             && !self.taken.iter().chain(&self.marks).any(|it| it.overlaps(place))
             && !self.lines.iter().any(|line| crosses(line, place))
@@ -68,13 +68,13 @@ impl Labels {
         })
     }
 
-    pub fn write(&mut self, frame: &mut Frame, class: Class, text: &str, place: Rect) {
+    fn write(&mut self, frame: &mut Frame, class: Class, text: &str, place: Rect) {
         frame.text(class, place.x + place.width / 2.0, place.y + 12.5, Anchor::Middle, text);
         self.taken.push(place);
     }
 
     /// Only the first gap's label may be wider than the gap. Returns whether it has one.
-    pub fn of_gap(&mut self, frame: &mut Frame, gap: &Gap, is_first: bool) -> bool {
+    pub(crate) fn of_gap(&mut self, frame: &mut Frame, gap: &Gap, is_first: bool) -> bool {
         let own = frame.stretch(self.plot, gap.span, 0.0);
         let class = if gap.is_point && is_first { Class::HarmLabel } else { Class::WarningLabel };
         let places = |width: f64| {
@@ -98,7 +98,7 @@ impl Labels {
 
     /// Labels the largest of some marks, which take the `boxes`. Returns their tooltip, unless
     /// there is no room for them.
-    pub fn of_marks(
+    pub(crate) fn of_marks(
         &mut self,
         frame: &mut Frame,
         marks: &Marks,
@@ -151,7 +151,7 @@ impl Labels {
     }
 
     /// Names a follower's line near its end, within its span. Returns whether there is room.
-    pub fn of_stray(&mut self, frame: &mut Frame, names: &[String], line: &Points) -> bool {
+    pub(crate) fn of_stray(&mut self, frame: &mut Frame, names: &[String], line: &Points) -> bool {
         let x = line[line.len() - 1].0 - 2.0 * PAD;
         let Some((_, y)) = line.iter().rfind(|point| point.0 <= x).copied() else { return false };
         self.lines.push(line.clone());
@@ -169,7 +169,7 @@ impl Labels {
     }
 
     /// Says beside a step down of the high watermark why it fell.
-    pub fn of_fall(&mut self, frame: &mut Frame, texts: &[String], step: Rect) {
+    pub(crate) fn of_fall(&mut self, frame: &mut Frame, texts: &[String], step: Rect) {
         let places = |width: f64| {
             let (before, after) = (step.x - width - 1.0, step.right() + 1.0);
             let (above, below) = (step.y - LINE - 2.0, step.bottom() + 2.0);
@@ -197,7 +197,7 @@ impl Labels {
     }
 
     /// Names signs on one of their sides.
-    pub fn of_points(&mut self, frame: &mut Frame, points: &[((f64, f64), Class, String)]) {
+    pub(crate) fn of_points(&mut self, frame: &mut Frame, points: &[((f64, f64), Class, String)]) {
         self.marks.extend(
             points.iter().map(|((x, y), ..)| Rect::from_edges(x - 4.0, y - 4.0, x + 4.0, y + 4.0)),
         );

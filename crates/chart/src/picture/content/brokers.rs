@@ -33,7 +33,7 @@ impl Instant<'_> {
     }
 
     /// A broker's session as the controller has it, whether or not a heartbeat is overdue.
-    pub fn session_note(&self, id: NodeId) -> Option<Note> {
+    pub(crate) fn session_note(&self, id: NodeId) -> Option<Note> {
         self.session_keeper()?;
         let Some(session) = self.probe.session(id) else {
             // One that starts has a session before it is unfenced.

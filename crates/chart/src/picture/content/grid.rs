@@ -13,7 +13,7 @@ use highwater_sim::Process;
 use highwater_words::{Wordings, count};
 
 /// A replica's `data-role`; `None` if the broker has none.
-pub fn role_mark(own: &PartitionRegistration, id: NodeId) -> Option<&'static str> {
+pub(crate) fn role_mark(own: &PartitionRegistration, id: NodeId) -> Option<&'static str> {
     Some(match () {
         _ if own.elr.contains(&id) => "eligible",
         _ if !own.replicas.contains(&id) => return None,
@@ -26,7 +26,7 @@ pub fn role_mark(own: &PartitionRegistration, id: NodeId) -> Option<&'static str
 }
 
 /// The replicas that some brokers have of some partitions.
-pub struct Cell {
+pub(crate) struct Cell {
     /// The state of records whose colour it has.
     pub look: State,
     pub text: Note,
@@ -35,7 +35,7 @@ pub struct Cell {
 }
 
 /// One partition, or several that are alike.
-pub struct Column {
+pub(crate) struct Column {
     pub name: String,
     pub head: Note,
     /// The partition that a click opens.
@@ -53,7 +53,7 @@ pub struct Column {
 }
 
 impl Instant<'_> {
-    pub fn column(&self, grid: &Grid, ids: &[PartitionId], rows: &[Vec<NodeId>]) -> Column {
+    pub(crate) fn column(&self, grid: &Grid, ids: &[PartitionId], rows: &[Vec<NodeId>]) -> Column {
         let all: Vec<_> =
             ids.iter().filter_map(|id| Some((*id, self.registration(*id)?))).collect();
         let troubles: Vec<_> =
@@ -114,7 +114,7 @@ impl Instant<'_> {
     }
 
     /// The number of replicas of some partitions, if it is the same for all.
-    pub fn replication(&self, ids: &[PartitionId]) -> Option<Note> {
+    pub(crate) fn replication(&self, ids: &[PartitionId]) -> Option<Note> {
         let mut all = ids.iter().filter_map(|id| Some(self.registration(*id)?.replicas.len()));
         let first = all.next()?;
         all.all(|own| own == first)
@@ -122,7 +122,7 @@ impl Instant<'_> {
     }
 
     /// The topic of some partitions, if they have only one.
-    pub fn topic_of(&self, ids: &[PartitionId]) -> Option<&str> {
+    pub(crate) fn topic_of(&self, ids: &[PartitionId]) -> Option<&str> {
         let topic = |id: &PartitionId| self.run.history().partitions[usize::from(id.0)].topic;
         let first = topic(ids.first()?);
         ids.iter().all(|id| topic(id) == first).then(|| self.names().topic(first))
@@ -223,7 +223,11 @@ impl Instant<'_> {
     }
 
     /// The name of a row of brokers, and the notes on them.
-    pub fn brokers(&self, ids: &[NodeId], columns: &[Vec<PartitionId>]) -> (Note, Vec<Note>) {
+    pub(crate) fn brokers(
+        &self,
+        ids: &[NodeId],
+        columns: &[Vec<PartitionId>],
+    ) -> (Note, Vec<Note>) {
         let all = columns.concat();
         let led =
             all.iter().filter(|id| self.leader_of(**id).is_some_and(|own| ids.contains(&own)));

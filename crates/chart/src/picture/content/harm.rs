@@ -12,7 +12,7 @@ use highwater_sim::waits::Waiter;
 
 impl Instant<'_> {
     /// The harm in one partition or in all, once it has begun.
-    pub fn harm(&self, only: Option<PartitionId>) -> Option<Note> {
+    pub(crate) fn harm(&self, only: Option<PartitionId>) -> Option<Note> {
         let (point, time) = (self.flow.point.as_ref()?, self.now.time);
         let kind = point.harm.kind;
         let verdict = |tense| {
@@ -51,7 +51,7 @@ impl Instant<'_> {
         }))
     }
 
-    pub fn is_about(&self, kind: Kind) -> bool {
+    pub(crate) fn is_about(&self, kind: Kind) -> bool {
         self.flow.point.as_ref().is_some_and(|point| point.harm.kind == kind)
     }
 
@@ -72,7 +72,7 @@ impl Instant<'_> {
     }
 
     /// How many records are lost so far.
-    pub fn lost(&self, only: Option<PartitionId>) -> u64 {
+    pub(crate) fn lost(&self, only: Option<PartitionId>) -> u64 {
         self.flow
             .losses
             .count_at(self.run, self.now.time, &|_, id| only.is_none_or(|own| own == id))

@@ -17,7 +17,7 @@ use highwater_sim::waits::Wait;
 use highwater_sim::{PartitionHistory, Process, Run};
 use highwater_words::{FlowTexts, Wordings};
 
-pub struct Instant<'a> {
+pub(crate) struct Instant<'a> {
     pub flow: &'a ClusterPicture,
     pub run: &'a Run,
     pub facts: &'a Facts,
@@ -30,7 +30,7 @@ pub struct Instant<'a> {
 }
 
 impl<'a> Instant<'a> {
-    pub fn new(
+    pub(crate) fn new(
         (flow, run): (&'a ClusterPicture, &'a Run),
         (facts, cast): (&'a Facts, &'a Cast),
         probe: &'a Probe<'a>,
@@ -46,12 +46,12 @@ impl<'a> Instant<'a> {
     }
 
     /// The words for something that is true now.
-    pub fn claim(&self, statement: impl Into<Statement>) -> Wordings {
+    pub(crate) fn claim(&self, statement: impl Into<Statement>) -> Wordings {
         self.labeler.label(self.facts.partition, (self.now.time, self.now.time), statement.into())
     }
 
     /// The same as a note of the whole picture.
-    pub fn note(&self, rank: Rank, tone: Tone, statement: impl Into<Statement>) -> Note {
+    pub(crate) fn note(&self, rank: Rank, tone: Tone, statement: impl Into<Statement>) -> Note {
         self.note_in(self.facts.partition, rank, tone, statement.into())
     }
 
@@ -68,11 +68,11 @@ impl<'a> Instant<'a> {
     }
 
     /// A state or a figure that every picture may have.
-    pub fn figure(&self, tone: Tone, statement: impl Into<Statement>) -> Note {
+    pub(crate) fn figure(&self, tone: Tone, statement: impl Into<Statement>) -> Note {
         self.note(Rank::Figure, tone, statement).of(Part::Brokers)
     }
 
-    pub fn card(&self, role: Role) -> Card {
+    pub(crate) fn card(&self, role: Role) -> Card {
         let mut card = match role {
             Role::Program => self.program(),
             Role::Writer(index) => self.producer(&self.cast.writers[index]),
@@ -100,20 +100,20 @@ impl<'a> Instant<'a> {
         }
     }
 
-    pub fn words(&self) -> &'static FlowTexts {
+    pub(crate) fn words(&self) -> &'static FlowTexts {
         self.flow.words()
     }
 
-    pub fn names(&self) -> Names<'a> {
+    pub(crate) fn names(&self) -> Names<'a> {
         names(self.run, self.flow.lang)
     }
 
-    pub fn name(&self, node: Node) -> String {
+    pub(crate) fn name(&self, node: Node) -> String {
         self.flow.name_of(self.run, node)
     }
 
     /// A node's name as a heading. Chinese keeps `broker` in lower case.
-    pub fn title(&self, node: Node) -> Note {
+    pub(crate) fn title(&self, node: Node) -> Note {
         let mut name = self.name(node);
         if let Some(first) = name.get_mut(..1).filter(|_| self.flow.lang == crate::Lang::En) {
             first.make_ascii_uppercase();
@@ -122,7 +122,7 @@ impl<'a> Instant<'a> {
     }
 
     /// The partition's name, or its topic's if that has no other.
-    pub fn heading(&self) -> Note {
+    pub(crate) fn heading(&self) -> Note {
         let (own, names) = (self.history(), self.names());
         let is_only =
             names.history.partitions.iter().filter(|other| other.topic == own.topic).count() == 1;
@@ -134,7 +134,7 @@ impl<'a> Instant<'a> {
         Note::name(Tone::Ink, name).or(self.words().partition(&own.index.to_string()))
     }
 
-    pub fn shows(&self, part: Part) -> bool {
+    pub(crate) fn shows(&self, part: Part) -> bool {
         self.flow.parts.has(part)
     }
 
@@ -150,7 +150,7 @@ impl<'a> Instant<'a> {
     }
 
     /// A partition as the controller has it; `None` before it exists.
-    pub fn registration(&self, id: PartitionId) -> Option<&'a PartitionRegistration> {
+    pub(crate) fn registration(&self, id: PartitionId) -> Option<&'a PartitionRegistration> {
         Some(&self.run.history().partition(id)?.change_at(self.now.time)?.2.registration)
     }
 
@@ -164,7 +164,7 @@ impl<'a> Instant<'a> {
     }
 
     /// Whether a node's process does its work.
-    pub fn serves(&self, node: NodeId) -> bool {
+    pub(crate) fn serves(&self, node: NodeId) -> bool {
         matches!(self.probe.process(node), Process::Running | Process::Stopping)
     }
 
@@ -173,7 +173,7 @@ impl<'a> Instant<'a> {
     }
 
     /// The note on a process that doesn't simply run.
-    pub fn process_note(&self, node: NodeId) -> Option<Note> {
+    pub(crate) fn process_note(&self, node: NodeId) -> Option<Note> {
         let process = self.probe.process(node);
         let tone = match process {
             Process::Running => return None,
@@ -184,7 +184,7 @@ impl<'a> Instant<'a> {
     }
 
     /// What a broker is in every partition.
-    pub fn broker_state(&self, id: NodeId) -> Note {
+    pub(crate) fn broker_state(&self, id: NodeId) -> Note {
         let running = || self.figure(Tone::Muted, OfNode::Process(Process::Running).of(id));
         self.process_note(id).unwrap_or_else(running)
     }

@@ -19,7 +19,7 @@ const READABLE_RATE: i64 = 5;
 impl Instant<'_> {
     /// `trips` are the messages that can be seen under way.
     /// A collapsed log has only the leader's row.
-    pub fn log(&self, trips: &[Trip], is_collapsed: bool) -> Log {
+    pub(crate) fn log(&self, trips: &[Trip], is_collapsed: bool) -> Log {
         let mut log = Log {
             high_watermark: self
                 .high_watermark()

@@ -6,7 +6,7 @@ use highwater_words::Wordings;
 
 /// What a note is about, the most urgent first. Where room is short, the last ones are left out.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Rank {
+pub(crate) enum Rank {
     /// The verdict's harm.
     Point,
     Harm,
@@ -19,7 +19,7 @@ pub enum Rank {
 }
 
 #[derive(Clone, Debug)]
-pub struct Note {
+pub(crate) struct Note {
     pub rank: Rank,
     pub part: Part,
     pub tone: Tone,
@@ -30,27 +30,27 @@ pub struct Note {
 
 impl Note {
     /// A name or a heading. Any other note is a claim, which an [`Instant`](super::Instant) makes.
-    pub fn name(tone: Tone, wordings: impl Into<Wordings>) -> Note {
+    pub(crate) fn name(tone: Tone, wordings: impl Into<Wordings>) -> Note {
         let wordings = wordings.into();
         Note { rank: Rank::Figure, part: Part::Brokers, tone, wordings, left: None }
     }
 
     /// The same, for a picture that has this part.
-    pub fn of(self, part: Part) -> Note {
+    pub(crate) fn of(self, part: Part) -> Note {
         Note { part, ..self }
     }
 
-    pub fn longest(&self) -> &str {
+    pub(crate) fn longest(&self) -> &str {
         self.wordings.longest()
     }
 
     /// The same with each wording changed.
-    pub fn reworded(&self, change: &dyn Fn(&str) -> String) -> Note {
+    pub(crate) fn reworded(&self, change: &dyn Fn(&str) -> String) -> Note {
         Note { wordings: self.wordings.reworded(change), ..*self }
     }
 
     /// The same with shorter wordings to fall back on.
-    pub fn or(self, shorter: impl Into<Wordings>) -> Note {
+    pub(crate) fn or(self, shorter: impl Into<Wordings>) -> Note {
         Note { wordings: self.wordings.or(shorter), ..self }
     }
 }

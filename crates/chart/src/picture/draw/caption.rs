@@ -15,7 +15,7 @@ use crate::shapes::Anchor;
 use crate::svg::Num;
 
 impl Canvas<'_> {
-    pub fn caption(&mut self, instant: &Instant) {
+    pub(crate) fn caption(&mut self, instant: &Instant) {
         let (flow, time, is_exact) = (instant.flow, instant.now.time, instant.shows(Part::Details));
         let exact = Num(time.0 as f64 / SECOND as f64);
         let clock = match instant.motion {

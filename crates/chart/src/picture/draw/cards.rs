@@ -28,7 +28,7 @@ fn by_urgency(notes: &[Note]) -> Vec<usize> {
 }
 
 impl Canvas<'_> {
-    pub fn cards(&mut self, instant: &Instant) {
+    pub(crate) fn cards(&mut self, instant: &Instant) {
         let (places, mut all) = (&self.layout.cards, Vec::new());
         for role in &places.all {
             let card = instant.card(*role);

@@ -33,7 +33,7 @@ impl Table {
 }
 
 impl Canvas<'_> {
-    pub fn grid(&mut self, instant: &Instant, grid: &Grid, table: &Table) {
+    pub(crate) fn grid(&mut self, instant: &Instant, grid: &Grid, table: &Table) {
         let (rows, ids) = (&grid.rows[table.row_merging], &grid.columns[table.column_merging]);
         self.grid_rows(instant, table, rows, ids);
         let columns: Vec<Column> = ids.iter().map(|ids| instant.column(grid, ids, rows)).collect();

@@ -23,11 +23,11 @@ pub(super) struct Line {
 }
 
 impl Line {
-    pub fn of(pane: &Pane, y: f64) -> Line {
+    pub(crate) fn of(pane: &Pane, y: f64) -> Line {
         Line { y, from: pane.area.x, to: pane.area.right() }
     }
 
-    pub fn within(rect: Rect) -> Line {
+    pub(crate) fn within(rect: Rect) -> Line {
         Line { y: middle(rect) + 4.0, from: rect.x, to: rect.right() }
     }
 }

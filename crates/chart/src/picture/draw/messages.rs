@@ -20,7 +20,7 @@ pub(super) type Point = (f64, f64);
 const CROSS: &str = "m-3.5-3.5 7 7m0-7-7 7";
 
 /// A message on its way, which is straight from point to point.
-pub struct Token {
+pub(crate) struct Token {
     pub trip: Trip,
     pub way: Vec<Point>,
     /// Drawn around the origin.
@@ -28,7 +28,7 @@ pub struct Token {
 }
 
 impl Token {
-    pub fn place(&self, time: Time) -> Point {
+    pub(crate) fn place(&self, time: Time) -> Point {
         // A way with corners has only level and upright pieces.
         let length = |pair: &[Point]| (pair[1].0 - pair[0].0).abs() + (pair[1].1 - pair[0].1).abs();
         let mut left = self.trip.share_at(time) * self.way.windows(2).map(length).sum::<f64>();

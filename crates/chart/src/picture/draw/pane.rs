@@ -51,7 +51,7 @@ impl Placed<'_> {
     }
 
     /// The first row that the high watermark's line crosses.
-    pub fn first_marked(&self) -> usize {
+    pub(crate) fn first_marked(&self) -> usize {
         let members = self.log.rows.iter().filter(|row| row.is_in_isr);
         members.filter_map(|row| self.pane.row_of(row.broker)).min().unwrap_or(0)
     }
@@ -59,7 +59,13 @@ impl Placed<'_> {
 
 impl Canvas<'_> {
     /// The `heading` of one of two runs takes the place of the partition's name.
-    pub fn pane(&mut self, instant: &Instant, pane: &Pane, heading: Option<&str>, trips: &[Trip]) {
+    pub(crate) fn pane(
+        &mut self,
+        instant: &Instant,
+        pane: &Pane,
+        heading: Option<&str>,
+        trips: &[Trip],
+    ) {
         let log = &instant.log(trips, pane.brokers.is_empty());
         let folds = Folds::new(log, pane, self.tip_cells);
         let paths = paths::all(pane, log, &folds, trips);

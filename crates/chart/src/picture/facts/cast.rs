@@ -16,7 +16,7 @@ use std::cmp::Reverse;
 /// So many producers have a card, and so many groups or consumers.
 const CLIENTS_MAX: usize = 4;
 
-pub struct Cast {
+pub(crate) struct Cast {
     /// The one that fared worst first, as with the readers.
     pub writers: Vec<Writer>,
     pub readers: Vec<Reader>,
@@ -28,7 +28,7 @@ pub struct Cast {
     pub is_whole: bool,
 }
 
-pub struct Writer {
+pub(crate) struct Writer {
     pub producer: u16,
     /// The partition of its outages.
     pub partition: PartitionId,
@@ -43,7 +43,7 @@ pub struct Writer {
 }
 
 /// A broker kept refusing a producer's records.
-pub struct Refusal {
+pub(crate) struct Refusal {
     pub during: Interval,
     pub broker: NodeId,
     pub partition: PartitionId,
@@ -51,13 +51,13 @@ pub struct Refusal {
 }
 
 impl Refusal {
-    pub fn is_of_minimum(&self) -> bool {
+    pub(crate) fn is_of_minimum(&self) -> bool {
         matches!(self.error, ErrorCode::NotEnoughReplicas | ErrorCode::NotEnoughReplicasAfterAppend)
     }
 }
 
 /// A consumer group, or a consumer without one.
-pub struct Reader {
+pub(crate) struct Reader {
     pub group: Option<GroupId>,
     pub members: Vec<u16>,
     /// The partition of its outages.
@@ -74,17 +74,17 @@ pub struct Reader {
 }
 
 impl Reader {
-    pub fn client(&self) -> Client {
+    pub(crate) fn client(&self) -> Client {
         self.group.map_or(Client::Consumer(self.members[0].into()), |id| Client::Group(id.0.into()))
     }
 
-    pub fn waiter(&self) -> Waiter {
+    pub(crate) fn waiter(&self) -> Waiter {
         self.group.map_or(Waiter::Consumer(self.members[0]), Waiter::Group)
     }
 }
 
 /// Its counts are those at the end of the run so far, which is the instant that a live page shows.
-pub struct Program {
+pub(crate) struct Program {
     pub lost: u64,
     pub refused: u64,
     pub fetched: u64,
@@ -92,7 +92,7 @@ pub struct Program {
 }
 
 impl Program {
-    pub fn new(ledger: &ProgramLedger) -> Program {
+    fn new(ledger: &ProgramLedger) -> Program {
         Program {
             lost: ledger.count(Fate::Lost),
             refused: ledger.refusals.iter().map(|(_, batches)| batches).sum(),
@@ -104,7 +104,7 @@ impl Program {
 
 /// Who has a card. Writers and readers are named by their place in the cast.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Role {
+pub(crate) enum Role {
     Program,
     Writer(usize),
     Reader(usize),
@@ -113,7 +113,7 @@ pub enum Role {
 }
 
 impl Cast {
-    pub fn new(run: &Run, ledger: &Ledger, own: &PartitionHistory, is_whole: bool) -> Cast {
+    pub(crate) fn new(run: &Run, ledger: &Ledger, own: &PartitionHistory, is_whole: bool) -> Cast {
         let only = (!is_whole).then_some(own);
         let (mut writers, mut readers) = (writers(run, ledger, only), readers(run, ledger, only));
         order::sort_by_key(&mut writers, |it| {
@@ -146,7 +146,7 @@ impl Cast {
     }
 
     /// Those of every client that is shown.
-    pub fn outages(&self) -> impl Iterator<Item = Interval> {
+    pub(crate) fn outages(&self) -> impl Iterator<Item = Interval> {
         let writes = self.writers.iter().flat_map(|it| &it.outages);
         writes.chain(self.readers.iter().flat_map(|it| &it.outages)).copied()
     }

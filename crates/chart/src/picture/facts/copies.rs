@@ -6,7 +6,7 @@ use highwater_sim::{Ledger, Run};
 use std::ops::Range;
 
 /// Records of one producer that follow each other in a log.
-pub struct Written {
+pub(crate) struct Written {
     /// The producer, and how far the offsets are from the records' numbers. Two logs have the same
     /// record at an offset if they agree in this.
     pub source: (NodeId, i64),
@@ -19,7 +19,7 @@ pub struct Written {
     pub first_try: Offset,
 }
 
-pub struct Copies {
+pub(crate) struct Copies {
     /// Ascending by source and offset.
     acknowledged: Vec<Written>,
     /// Duplicates and records out of order, ascending by time.
@@ -47,7 +47,7 @@ fn overtaken(runs: &[RecordRun], partition: PartitionId) -> Option<(Time, u64, u
 }
 
 impl Copies {
-    pub fn new(run: &Run, ledger: &Ledger, partition: PartitionId) -> Copies {
+    pub(crate) fn new(run: &Run, ledger: &Ledger, partition: PartitionId) -> Copies {
         let (mut acknowledged, mut odd, mut failed) = (Vec::new(), Vec::new(), Vec::new());
         for (index, runs) in ledger.writers().enumerate() {
             let spec = run.schedule().producers.get(index);
@@ -79,7 +79,7 @@ impl Copies {
     }
 
     /// The offsets of a batch that are acknowledged by `time`, with this high watermark.
-    pub fn acknowledged(
+    pub(crate) fn acknowledged(
         &self,
         batch: RecordBatch,
         high_watermark: Offset,

@@ -5,7 +5,7 @@ use highwater_sim::Ledger;
 use highwater_sim::ledger::{RecordRun, TransactionFate};
 use std::ops::Range;
 
-pub struct Transactional {
+pub(crate) struct Transactional {
     pub offsets: Range<Offset>,
     /// When the last stable offset went past them.
     pub stable: Time,
@@ -13,10 +13,10 @@ pub struct Transactional {
 }
 
 /// Those that were not simply committed, ascending by offset.
-pub struct Decided(pub Vec<Transactional>);
+pub(crate) struct Decided(pub Vec<Transactional>);
 
 impl Decided {
-    pub fn new(ledger: &Ledger, partition: PartitionId) -> Decided {
+    pub(crate) fn new(ledger: &Ledger, partition: PartitionId) -> Decided {
         let all = ledger.writers().flatten();
         let here = all.filter(|it| it.partition == Some(partition) && it.presence.is_kept());
         let unusual = |it: &RecordRun| {
@@ -30,7 +30,7 @@ impl Decided {
     }
 
     /// Whether the transaction at an offset never gets its marker.
-    pub fn hangs_at(&self, offset: Offset) -> bool {
+    pub(crate) fn hangs_at(&self, offset: Offset) -> bool {
         self.0
             .iter()
             .any(|own| own.fate == TransactionFate::Hanging && own.offsets.contains(&offset))

@@ -8,7 +8,7 @@ use highwater_sim::{Ledger, PartitionHistory, Run};
 /// No picture has more rows, or more columns.
 const MOST: usize = 40;
 
-pub struct Grid {
+pub(crate) struct Grid {
     /// Ways to merge brokers into rows and partitions into columns, the finest first.
     pub rows: Vec<Vec<Vec<NodeId>>>,
     pub columns: Vec<Vec<Vec<PartitionId>>>,
@@ -17,7 +17,7 @@ pub struct Grid {
 }
 
 impl Grid {
-    pub fn new(run: &Run, ledger: &Ledger, shown: &[&PartitionHistory]) -> Grid {
+    pub(crate) fn new(run: &Run, ledger: &Ledger, shown: &[&PartitionHistory]) -> Grid {
         let mut outages = vec![Vec::new(); run.history().partitions.len()];
         for (id, own) in ledger.producers.iter().flat_map(|producer| &producer.outages.partitions) {
             outages[usize::from(id.0)].extend_from_slice(own);

@@ -25,10 +25,10 @@ struct Lost {
 }
 
 /// Ascending by time.
-pub struct Losses(Vec<Lost>);
+pub(crate) struct Losses(Vec<Lost>);
 
 impl Losses {
-    pub fn new(run: &Run, ledger: &Ledger, only: Option<PartitionId>) -> Losses {
+    pub(crate) fn new(run: &Run, ledger: &Ledger, only: Option<PartitionId>) -> Losses {
         let mut all = Vec::new();
         for (producer, runs) in ledger.writers().enumerate() {
             let lost =
@@ -42,12 +42,12 @@ impl Losses {
     }
 
     /// When the last record was lost.
-    pub fn end(&self) -> Option<Time> {
+    pub(crate) fn end(&self) -> Option<Time> {
         self.0.iter().map(|lost| lost.span.1).max()
     }
 
     /// How many records are lost so far, of the producers and partitions that are `wanted`.
-    pub fn count_at(
+    pub(crate) fn count_at(
         &self,
         run: &Run,
         time: Time,
@@ -58,7 +58,7 @@ impl Losses {
     }
 
     /// The offsets of the lost records that a broker's log still has, or may yet get.
-    pub fn held_by(&self, broker: NodeId, time: Time) -> Vec<Range<Offset>> {
+    pub(crate) fn held_by(&self, broker: NodeId, time: Time) -> Vec<Range<Offset>> {
         let holds = |(holder, until): &(NodeId, Time)| *holder == broker && time < *until;
         let held = self.until(time).filter(|lost| lost.holders.iter().any(holds));
         let offsets =
@@ -67,12 +67,12 @@ impl Losses {
     }
 
     /// When each loss began.
-    pub fn beginnings(&self) -> impl Iterator<Item = Time> {
+    pub(crate) fn beginnings(&self) -> impl Iterator<Item = Time> {
         self.losses().map(|together| together[0].span.0)
     }
 
     /// When the first record of a loss is produced next, from a time on.
-    pub fn next_produced(&self, time: Time) -> Option<Time> {
+    pub(crate) fn next_produced(&self, time: Time) -> Option<Time> {
         let firsts = self.losses().filter_map(|loss| loss.iter().map(|it| it.produced).min());
         firsts.filter(|first| *first >= time).min()
     }

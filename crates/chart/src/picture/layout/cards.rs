@@ -7,9 +7,9 @@ use crate::look::{CHIP, CHIP_GAP, LINE, SMALL};
 use crate::picture::facts::cast::Role;
 use crate::shapes::Rect;
 
-pub const CARD_PADDING: f64 = 10.0;
+pub(crate) const CARD_PADDING: f64 = 10.0;
 /// The height of a card's title.
-pub const CARD_TITLE: f64 = 28.0;
+pub(crate) const CARD_TITLE: f64 = 28.0;
 const WIDTH: f64 = 146.0;
 /// Between two cards, and from the cards to the logs.
 const GAP: f64 = 6.0;
@@ -28,7 +28,7 @@ pub(super) enum Style {
 }
 
 #[derive(Default)]
-pub struct Cards {
+pub(crate) struct Cards {
     /// Each with its number of rows of buttons.
     pub column: Vec<(Role, Rect, u8)>,
     pub lines: Vec<(Vec<Role>, Rect)>,
@@ -37,7 +37,7 @@ pub struct Cards {
 }
 
 /// With room for a sign, so that nothing moves when a process fails.
-pub fn chip_width(name: &str) -> f64 {
+pub(crate) fn chip_width(name: &str) -> f64 {
     (text_width(name, SMALL, false) + 18.0).ceil().max(CHIP)
 }
 

@@ -13,13 +13,13 @@ const STACK: f64 = 16.0;
 /// A harm to more records than this stays a stack.
 const FOCUS_MAX: Offset = 12;
 
-pub struct Folds {
+pub(crate) struct Folds {
     /// Where each column begins, and where the last one ends.
     edges: Vec<(Offset, f64)>,
 }
 
 /// What a cell or a stack reads: in full, and where that doesn't fit.
-pub fn labels(offsets: &Range<Offset>) -> [String; 2] {
+pub(crate) fn labels(offsets: &Range<Offset>) -> [String; 2] {
     let (first, last) = (offsets.start, offsets.end - 1);
     let whole = format!("{}–{}", count(first), count(last));
     match last - first {
@@ -121,7 +121,7 @@ fn breaks(log: &Log, room: f64, tip_cells: Option<Offset>) -> Vec<Offset> {
 
 impl Folds {
     /// Without `tip_cells`, the tip gets as many cells as can be read.
-    pub fn new(log: &Log, pane: &Pane, tip_cells: Option<Offset>) -> Folds {
+    pub(crate) fn new(log: &Log, pane: &Pane, tip_cells: Option<Offset>) -> Folds {
         let (left, room) = (pane.left, pane.right - pane.left);
         // A follower in trouble needs that room for its notes.
         let is_calm = log.rows.iter().all(|row| row.behind.is_none());
@@ -156,12 +156,12 @@ impl Folds {
     }
 
     /// Each column's offsets, and its left and right edge.
-    pub fn columns(&self) -> impl Iterator<Item = (Range<Offset>, f64, f64)> {
+    pub(crate) fn columns(&self) -> impl Iterator<Item = (Range<Offset>, f64, f64)> {
         self.edges.windows(2).map(|pair| (pair[0].0..pair[1].0, pair[0].1, pair[1].1))
     }
 
     /// Where an offset begins.
-    pub fn x(&self, offset: Offset) -> f64 {
+    pub(crate) fn x(&self, offset: Offset) -> f64 {
         let within = self.columns().find(|(own, ..)| offset < own.end);
         let Some((own, left, right)) = within else { return self.edges[self.edges.len() - 1].1 };
         // A part of a stack is still wide enough to be seen.

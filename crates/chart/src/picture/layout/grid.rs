@@ -11,7 +11,7 @@ const COLUMN: (f64, f64) = (46.0, 104.0);
 /// The room for the brokers' notes, as far as the columns leave it.
 const NOTES: f64 = 180.0;
 
-pub struct Table {
+pub(crate) struct Table {
     /// Which of the grid's mergings are used.
     pub row_merging: usize,
     pub column_merging: usize,

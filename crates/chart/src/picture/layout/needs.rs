@@ -17,7 +17,7 @@ use highwater_sim::Run;
 /// In a figure with chosen parts, so many brokers without a replica have a row. More share a card.
 const EMPTY_ROWS_MAX: usize = 3;
 
-pub struct Needs<'a> {
+pub(crate) struct Needs<'a> {
     pub has_caption: bool,
     pub(super) can_scroll: bool,
     pub(super) has_controls: bool,
@@ -63,7 +63,7 @@ pub(super) struct ReaderNeeds {
 
 impl<'a> Needs<'a> {
     /// With a run from `before`, the logs are the chosen one of each.
-    pub fn new(
+    pub(crate) fn new(
         (flow, run): (&'a ClusterPicture, &Run),
         before: Option<(&ClusterPicture, &Run)>,
     ) -> Needs<'a> {
@@ -108,12 +108,12 @@ impl<'a> Needs<'a> {
     }
 
     /// The same for a view of the logs alone.
-    pub fn without_cards(self) -> Needs<'a> {
+    pub(crate) fn without_cards(self) -> Needs<'a> {
         Needs { cards: Vec::new(), ..self }
     }
 
     /// The same on a slide, which has room only for the readers that fared worst.
-    pub fn without_scrolling(mut self) -> Needs<'a> {
+    pub(crate) fn without_scrolling(mut self) -> Needs<'a> {
         let most = if self.is_collapsed && self.logs.len() > 1 { 1 } else { 2 };
         self.logs.iter_mut().for_each(|log| log.readers.truncate(most));
         Needs { can_scroll: false, ..self }

@@ -19,7 +19,7 @@ const LOG: f64 = 5.0 * COLUMN;
 
 /// The buttons of a broker.
 #[derive(Clone, Copy, PartialEq, Default)]
-pub enum Controls {
+pub(crate) enum Controls {
     #[default]
     None,
     /// Its name is its menu.
@@ -29,7 +29,7 @@ pub enum Controls {
 }
 
 impl Controls {
-    pub fn width(self) -> f64 {
+    pub(crate) fn width(self) -> f64 {
         match self {
             Controls::None | Controls::Name => 4.0,
             Controls::Menu => CONTROL + 6.0,
@@ -40,7 +40,7 @@ impl Controls {
 
 /// The baselines of a reader's labels. Where height is short, they are the same.
 #[derive(Clone, Copy)]
-pub struct ReaderLines {
+pub(crate) struct ReaderLines {
     pub pointers: f64,
     pub lag: f64,
     /// `None` if those labels stand above the log.
@@ -48,7 +48,7 @@ pub struct ReaderLines {
 }
 
 #[derive(Clone, Default)]
-pub struct Pane {
+pub(crate) struct Pane {
     /// With its lines of labels.
     pub area: Rect,
     /// All rows, as wide as the ISR's band.
@@ -83,16 +83,16 @@ pub struct Pane {
 }
 
 impl Pane {
-    pub fn top(&self, row: usize) -> f64 {
+    pub(crate) fn top(&self, row: usize) -> f64 {
         self.band.y + row as f64 * self.row
     }
 
     /// The middle of a row's cells.
-    pub fn middle(&self, row: usize) -> f64 {
+    pub(crate) fn middle(&self, row: usize) -> f64 {
         self.top(row) + self.row / 2.0 - if self.has_notes_below { 6.0 } else { 0.0 }
     }
 
-    pub fn row_of(&self, broker: NodeId) -> Option<usize> {
+    pub(crate) fn row_of(&self, broker: NodeId) -> Option<usize> {
         if self.brokers.is_empty() {
             Some(0)
         } else {

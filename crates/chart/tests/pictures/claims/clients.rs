@@ -8,7 +8,7 @@ use highwater_protocol::{Event, Offset, Time};
 use highwater_sim::ledger::{Answer, DELAY, Fate};
 use highwater_sim::{Process, Series, TraceEvent};
 
-pub fn of_producer(case: Case, index: usize, value: &OfProducer) -> bool {
+pub(crate) fn of_producer(case: Case, index: usize, value: &OfProducer) -> bool {
     use OfProducer::*;
     let (spec, own) = (&case.run.schedule().producers[index], &case.run.history().producers[index]);
     let (node, runs) = (case.run.producer_node(index), &case.ledger.producers[index].runs);
@@ -91,7 +91,7 @@ fn of_transaction(case: Case, index: usize, state: Transaction) -> bool {
     }
 }
 
-pub fn of_program(case: Case, value: OfProgram) -> bool {
+pub(crate) fn of_program(case: Case, value: OfProgram) -> bool {
     let own = &case.ledger.program;
     match value {
         OfProgram::Acknowledged(records) => {
@@ -103,7 +103,7 @@ pub fn of_program(case: Case, value: OfProgram) -> bool {
     }
 }
 
-pub fn position(case: Case<'_>, client: Client) -> Option<&Series> {
+pub(crate) fn position(case: Case<'_>, client: Client) -> Option<&Series> {
     let history = case.run.history();
     match client {
         Client::Group(index) => Some(&history.groups[index].partition(case.id())?.position),
@@ -113,7 +113,7 @@ pub fn position(case: Case<'_>, client: Client) -> Option<&Series> {
     }
 }
 
-pub fn of_reader(case: Case, client: Client, value: &OfReader) -> bool {
+pub(crate) fn of_reader(case: Case, client: Client, value: &OfReader) -> bool {
     let history = case.run.history();
     let at = position(case, client).and_then(|own| own.at(case.time));
     let stable = history.last_stable(case.id()).map(|own| case.value(own));
@@ -153,7 +153,7 @@ pub fn of_reader(case: Case, client: Client, value: &OfReader) -> bool {
 }
 
 #[expect(clippy::too_many_lines, reason = "a flat match over all claims")]
-pub fn of_group(case: Case, index: usize, value: &OfGroup) -> bool {
+pub(crate) fn of_group(case: Case, index: usize, value: &OfGroup) -> bool {
     use OfGroup::*;
     let (history, consumers) = (case.run.history(), &case.run.schedule().consumers);
     let (group, ledger) = (&history.groups[index], &case.ledger.groups[index]);

@@ -12,7 +12,7 @@ use highwater_sim::schedule::USUAL_HANDLING;
 use highwater_sim::waits::{Outage, Waiter};
 use std::collections::BTreeSet;
 
-pub fn of_node(case: Case, id: NodeId, value: &OfNode) -> bool {
+pub(crate) fn of_node(case: Case, id: NodeId, value: &OfNode) -> bool {
     let is_named = |peer: Peer| match peer {
         Peer::Leader(id) => case
             .run
@@ -67,7 +67,7 @@ pub fn of_node(case: Case, id: NodeId, value: &OfNode) -> bool {
     }
 }
 
-pub fn of_controller(case: Case, value: &OfController) -> bool {
+pub(crate) fn of_controller(case: Case, value: &OfController) -> bool {
     let (history, schedule) = (case.run.history(), case.run.schedule());
     let active = |case: Case| match history.controllers.iter().rfind(|it| it.0 <= case.time) {
         Some((_, active, _)) => *active,
@@ -113,7 +113,7 @@ fn is_out(case: Case) -> bool {
     write_outages(case).any(|(from, to)| (from..=to).contains(&case.time))
 }
 
-pub fn refuses(case: Case) -> bool {
+pub(crate) fn refuses(case: Case) -> bool {
     let mut producers = case.run.schedule().producers.iter();
     case.is_short()
         && producers.any(|it| it.topic == case.own.topic.0 && it.config.acks == Acks::All)
@@ -151,7 +151,7 @@ fn stands(case: Case, id: NodeId, standing: Standing) -> bool {
 }
 
 #[expect(clippy::too_many_lines, reason = "a flat match over all claims")]
-pub fn of_partitions(case: Case, ids: &[PartitionId], value: &OfPartitions) -> bool {
+pub(crate) fn of_partitions(case: Case, ids: &[PartitionId], value: &OfPartitions) -> bool {
     let each = |case: Case<'_>, holds: &dyn Fn(Case) -> bool| {
         ids.iter().map(|id| case.of(*id)).filter(|it| it.state().is_some() && holds(*it)).count()
     };

@@ -9,13 +9,17 @@ use highwater_sim::ledger::harms::{Figure, Kind};
 use highwater_sim::ledger::{Answer, DELAY, Interval, RecordRun, clipped, merged, total};
 use highwater_sim::waits::{Outage, WaitKind, Waiter};
 
-pub fn records(case: Case<'_>) -> impl Iterator<Item = &RecordRun> + Clone {
+pub(crate) fn records(case: Case<'_>) -> impl Iterator<Item = &RecordRun> + Clone {
     let all = case.ledger.producers.iter().flat_map(|own| &own.runs);
     all.filter(move |own| own.partition == Some(case.id()))
 }
 
 /// At least and at most how many records are lost by now. A run of them can take a while.
-pub fn lost_by(case: Case, within: Option<PartitionId>, producer: Option<usize>) -> (u64, u64) {
+pub(crate) fn lost_by(
+    case: Case,
+    within: Option<PartitionId>,
+    producer: Option<usize>,
+) -> (u64, u64) {
     let all = case
         .ledger
         .producers
@@ -39,7 +43,7 @@ pub fn lost_by(case: Case, within: Option<PartitionId>, producer: Option<usize>)
 }
 
 /// When some producer got nothing through in the partition.
-pub fn stops(case: Case) -> Vec<Interval> {
+pub(crate) fn stops(case: Case) -> Vec<Interval> {
     let all = case.ledger.producers.iter().flat_map(|own| own.outages.of_partition(case.id()));
     merged(all.copied().collect())
 }
@@ -92,7 +96,7 @@ fn outages_of(case: Case, waiter: Waiter, id: PartitionId) -> Vec<Interval> {
 }
 
 #[expect(clippy::too_many_lines, reason = "a flat match over all claims")]
-pub fn of_harm(case: Case, value: &OfHarm) -> bool {
+pub(crate) fn of_harm(case: Case, value: &OfHarm) -> bool {
     match *value {
         OfHarm::Verdict { kind, within, amount, ref clients, tense } => {
             let (harm, figure) = case.harms.worst(case.run, case.ledger).unwrap();

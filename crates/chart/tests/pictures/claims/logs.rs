@@ -74,7 +74,7 @@ fn election(case: Case, id: NodeId) -> [Case; 2] {
 }
 
 #[expect(clippy::too_many_lines, reason = "a flat match over all claims")]
-pub fn of_replica(case: Case, id: NodeId, value: &OfReplica) -> bool {
+pub(crate) fn of_replica(case: Case, id: NodeId, value: &OfReplica) -> bool {
     use OfReplica::*;
     let (leads, is_in_isr) = (case.leader() == Some(id), case.isr().contains(&id));
     let is_replica = case.state().is_some_and(|state| state.replicas.contains(&id));
@@ -223,7 +223,7 @@ fn fell(case: Case, Fall { time, from, to, leader, cause }: Fall) -> bool {
 }
 
 #[expect(clippy::too_many_lines, reason = "a flat match over all claims")]
-pub fn of_log(case: Case, value: &OfLog) -> bool {
+pub(crate) fn of_log(case: Case, value: &OfLog) -> bool {
     use OfLog::*;
     let has = |own: &RecordRun, offset| {
         own.place.is_some_and(|it| (it.offset..it.offset + own.count as Offset).contains(&offset))

@@ -9,27 +9,27 @@ use highwater_protocol::Time;
 use highwater_sim::Run;
 use std::collections::BTreeSet;
 
-pub const BELOW_MINIMUM: &str = "\
+pub(crate) const BELOW_MINIMUM: &str = "\
     brokers 1..3\n\
     topic orders partitions=3 replication.factor=2 min.insync.replicas=2\n\
     producer web acks=all rate=1/s retries=0\n\
     at 5s stop broker 3\n\
     run 15s";
 
-pub const CUT_OFF_LEADER: &str = "\
+pub(crate) const CUT_OFF_LEADER: &str = "\
     topic orders replicas=[1,2,3]\n\
     producer web acks=all rate=2/s\n\
     at 5s cut broker 1 <-> all\n\
     run 45s";
 
-pub const ISOLATED_LEADER: &str = "\
+pub(crate) const ISOLATED_LEADER: &str = "\
     topic orders replicas=[1,2,3] min.insync.replicas=2\n\
     producer safe acks=all rate=2/s\n\
     producer fast acks=1 rate=2/s\n\
     at 5s cut broker 1 <-> brokers 2..3 for 60s\n\
     run 80s";
 
-pub const LONG_RUN: &str = "\
+pub(crate) const LONG_RUN: &str = "\
     brokers 1..5\n\
     topic orders partitions=5 replication.factor=3 min.insync.replicas=2\n\
     producer web acks=all rate=5/s\n\
@@ -37,7 +37,7 @@ pub const LONG_RUN: &str = "\
     at 80s crash broker 5 for 15s\n\
     run 10m";
 
-pub const SLOW_FOLLOWER: &str = "\
+pub(crate) const SLOW_FOLLOWER: &str = "\
     brokers 1..3\n\
     link broker 1 <-> brokers 2..3 latency=500ms\n\
     topic orders replicas=[1,2,3]\n\
@@ -45,7 +45,7 @@ pub const SLOW_FOLLOWER: &str = "\
     at 5s slow broker 3 by 1000 for 20s\n\
     run 35s";
 
-pub const TWO_DOWN: &str = "\
+pub(crate) const TWO_DOWN: &str = "\
     topic orders replicas=[1,2,3] min.insync.replicas=2\n\
     producer web acks=all rate=4/s\n\
     consumer audit\n\
@@ -53,21 +53,21 @@ pub const TWO_DOWN: &str = "\
     at 20s crash broker 2 for 15s\n\
     run 60s";
 
-pub const SAME_OFFSETS: &str = "\
+pub(crate) const SAME_OFFSETS: &str = "\
     topic orders replicas=[1,2,3]\n\
     producer web acks=1 rate=100/s\n\
     at 5s pause brokers 2..3 for 2s\n\
     at 6s crash broker 1\n\
     run 30s";
 
-pub const THREE_PHASES: &str = "\
+pub(crate) const THREE_PHASES: &str = "\
     topic orders replicas=[1,2,3] min.insync.replicas=2\n\
     producer web acks=all rate=10/s\n\
     at 8s pause broker 3 for 42s\n\
     at 32s crash broker 1\n\
     run 60s";
 
-pub const ALL: [(&str, &str); 8] = [
+pub(crate) const ALL: [(&str, &str); 8] = [
     ("below-minimum", BELOW_MINIMUM),
     ("cut-off-leader", CUT_OFF_LEADER),
     ("isolated-leader", ISOLATED_LEADER),

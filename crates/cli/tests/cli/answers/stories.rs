@@ -4,7 +4,7 @@ use super::{Answer, ask, cause, in_full, verdict};
 use crate::tool::highwater;
 use serde_json::{Value, json};
 
-pub fn with_minimum(rest: &str) -> String {
+pub(crate) fn with_minimum(rest: &str) -> String {
     format!("brokers 1..3\ntopic t replicas=[1,2,3] min.insync.replicas=2\n{rest}")
 }
 

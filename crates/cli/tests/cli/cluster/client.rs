@@ -17,7 +17,7 @@ const TRANSACTION: TransactionalId = TransactionalId(StrBytes::from_static_str("
 
 /// Tries until it works.
 #[track_caller]
-pub fn eventually(mut works: impl FnMut() -> bool) {
+pub(crate) fn eventually(mut works: impl FnMut() -> bool) {
     let start = Instant::now();
     while !works() {
         assert!(start.elapsed() < Duration::from_secs(60), "it never happened");
@@ -25,7 +25,7 @@ pub fn eventually(mut works: impl FnMut() -> bool) {
     }
 }
 
-pub struct Client {
+pub(crate) struct Client {
     stream: TcpStream,
     id: &'static str,
     /// The producer's id and epoch, within a transaction.
@@ -38,11 +38,11 @@ pub struct Client {
 }
 
 impl Client {
-    pub fn new(cluster: &Cluster, id: &'static str) -> Client {
+    pub(crate) fn new(cluster: &Cluster, id: &'static str) -> Client {
         Client::at(&cluster.servers[0], id)
     }
 
-    pub fn at(server: &str, id: &'static str) -> Client {
+    pub(crate) fn at(server: &str, id: &'static str) -> Client {
         let stream = TcpStream::connect(server).expect("it listens");
         Client {
             stream,
@@ -54,7 +54,7 @@ impl Client {
         }
     }
 
-    pub fn ask<R: Request>(&mut self, version: i16, request: &R) -> R::Response {
+    pub(crate) fn ask<R: Request>(&mut self, version: i16, request: &R) -> R::Response {
         let (mut bytes, mut length) = (BytesMut::new(), [0; 4]);
         let header = RequestHeader::default().with_client_id(Some(self.id.into()));
         let header = header.with_request_api_key(R::KEY).with_request_api_version(version);
@@ -71,7 +71,7 @@ impl Client {
     }
 
     /// Whether a batch of so many records is acknowledged.
-    pub fn write(&mut self, acks: i16, records: i32) -> bool {
+    pub(crate) fn write(&mut self, acks: i16, records: i32) -> bool {
         let (producer_id, producer_epoch) = self.producer.unwrap_or((-1, -1));
         let record = |index: i32| Record {
             transactional: self.producer.is_some(),
@@ -102,12 +102,12 @@ impl Client {
     }
 
     /// Whether it gets any record.
-    pub fn fetch(&mut self, offset: i64) -> bool {
+    pub(crate) fn fetch(&mut self, offset: i64) -> bool {
         !self.read(offset).is_empty()
     }
 
     /// The records from this offset on.
-    pub fn read(&mut self, offset: i64) -> Vec<Record> {
+    pub(crate) fn read(&mut self, offset: i64) -> Vec<Record> {
         let part = fetch_request::FetchPartition::default().with_partition_max_bytes(1 << 20);
         let topic = fetch_request::FetchTopic::default().with_topic(TopicName(self.source.into()));
         let topic = topic.with_partitions(vec![part.with_fetch_offset(offset)]);
@@ -118,7 +118,7 @@ impl Client {
     }
 
     /// Of the group `billing`; 0 if there is none.
-    pub fn committed(&mut self) -> i64 {
+    pub(crate) fn committed(&mut self) -> i64 {
         let topic = offset_fetch_request::OffsetFetchRequestTopic::default().with_name(TOPIC);
         let request = OffsetFetchRequest::default().with_group_id(GroupId("billing".into()));
         let request = request.with_topics(Some(vec![topic.with_partition_indexes(vec![0])]));
@@ -136,7 +136,7 @@ impl Client {
         eventually(|| self.ask(1, &request).error_code == 0);
     }
 
-    pub fn commit(&mut self, offset: i64) {
+    pub(crate) fn commit(&mut self, offset: i64) {
         let part = offset_commit_request::OffsetCommitRequestPartition::default();
         let topic = offset_commit_request::OffsetCommitRequestTopic::default()
             .with_name(TopicName(self.source.into()));
@@ -147,7 +147,7 @@ impl Client {
         eventually(|| self.ask(5, &request).topics[0].partitions[0].error_code == 0);
     }
 
-    pub fn write_and_abort(&mut self) {
+    pub(crate) fn write_and_abort(&mut self) {
         self.find_coordinator(1, TRANSACTION.0);
         let init = InitProducerIdRequest::default().with_transactional_id(Some(TRANSACTION));
         let init = init.with_transaction_timeout_ms(60_000);
@@ -171,7 +171,7 @@ impl Client {
         self.producer = None;
     }
 
-    pub fn delete_records(&mut self, below: i64) {
+    pub(crate) fn delete_records(&mut self, below: i64) {
         let partition =
             delete_records_request::DeleteRecordsPartition::default().with_offset(below);
         let topic = delete_records_request::DeleteRecordsTopic::default().with_name(TOPIC);
@@ -180,7 +180,7 @@ impl Client {
         eventually(|| self.ask(1, &request).topics[0].partitions[0].error_code == 0);
     }
 
-    pub fn create_topic(&mut self) {
+    pub(crate) fn create_topic(&mut self) {
         let topic = create_topics_request::CreatableTopic::default().with_name(TOPIC);
         let topic = topic.with_num_partitions(1).with_replication_factor(1);
         let request = CreateTopicsRequest::default().with_topics(vec![topic]);

@@ -24,12 +24,12 @@ fn passing() -> (Folder, Value) {
     (folder, saved)
 }
 
-pub fn contents(journal: &str) -> Value {
+pub(crate) fn contents(journal: &str) -> Value {
     serde_json::from_str(journal.lines().nth(1).expect("it has two lines")).expect("it is JSON")
 }
 
 /// A journal as that version would have written it.
-pub fn written_by(version: &str, saved: &Value) -> String {
+pub(crate) fn written_by(version: &str, saved: &Value) -> String {
     let json = saved.to_string();
     format!("highwater journal {version} {:08x}\n{json}\n", crc32fast::hash(json.as_bytes()))
 }

@@ -10,9 +10,9 @@ use std::net::TcpStream;
 use std::process::{Command, Stdio};
 
 const TOOL: &str = env!("CARGO_BIN_EXE_highwater");
-pub const READY: &str = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL";
+pub(crate) const READY: &str = "echo $KAFKA_BOOTSTRAP_SERVERS; echo $HIGHWATER_URL";
 const ORDERS: &str = "topic orders replicas=[1]\n";
-pub const LINGER: &str = "sleep 60 && echo survived >&2";
+pub(crate) const LINGER: &str = "sleep 60 && echo survived >&2";
 
 /// A process inherits the signals that its parent ignores, as under `nohup` or in a background job.
 /// This one starts with none ignored.

@@ -10,7 +10,7 @@ use std::path::Path;
 use std::{fs, process, thread};
 
 /// It turns SIGTERM into the file `stopping`, since a test can't handle signals.
-pub const STOPPABLE: &str =
+pub(crate) const STOPPABLE: &str =
     r#"(trap '' TERM; exec "$@") & trap 'touch $HIGHWATER_DIR/stopping' TERM; wait; wait"#;
 
 fn log(line: &str) {
@@ -21,7 +21,7 @@ fn text(record: &Record) -> String {
     String::from_utf8_lossy(record.value.as_deref().unwrap_or_default()).into_owned()
 }
 
-pub fn run(folder: &Path, behaviour: &str) {
+pub(crate) fn run(folder: &Path, behaviour: &str) {
     let mut client = connect();
     if behaviour == "needs-topic" {
         let topic = metadata_request::MetadataRequestTopic::default();

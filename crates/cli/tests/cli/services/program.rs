@@ -8,25 +8,25 @@ use std::path::Path;
 use std::time::Duration;
 use std::{env, panic, process, thread};
 
-pub const BEHAVIOUR: &str = "HIGHWATER_TEST_BEHAVIOUR";
-pub const POLL: Duration = Duration::from_millis(50);
+pub(crate) const BEHAVIOUR: &str = "HIGHWATER_TEST_BEHAVIOUR";
+pub(crate) const POLL: Duration = Duration::from_millis(50);
 
-pub fn command() -> Vec<String> {
+pub(crate) fn command() -> Vec<String> {
     let own = env::current_exe().expect("it has a path").display().to_string();
     let flags = ["--exact", "services::program::run", "--ignored", "--nocapture"];
     [own].into_iter().chain(flags.map(str::to_owned)).collect()
 }
 
 /// For `--send`: writes the id to `orders`.
-pub fn sender() -> String {
+pub(crate) fn sender() -> String {
     format!("{BEHAVIOUR}=sends ID={{id}} '{}'", command().join("' '"))
 }
 
-pub fn connect() -> Client {
+pub(crate) fn connect() -> Client {
     Client::at(&env::var("KAFKA_BOOTSTRAP_SERVERS").expect("the tool sets it"), "service")
 }
 
-pub fn append(path: impl AsRef<Path>, line: &str) {
+pub(crate) fn append(path: impl AsRef<Path>, line: &str) {
     let mut file = File::options().append(true).create(true).open(path).expect("it is ours");
     file.write_all(format!("{line}\n").as_bytes()).expect("there is room");
 }

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 const REPLAY: [&str; 5] = ["cluster", "--replay", "a.journal", "--report", "a.json"];
 
-pub fn open(stored: &mut Stored) {
+pub(crate) fn open(stored: &mut Stored) {
     for name in ["loss-0.4.0", "failure-0.4.0", "loss-0.5.0"] {
         let original = stored.json(&format!("journals/{name}.json"));
         let journal = stored.text(&format!("journals/{name}.journal"));

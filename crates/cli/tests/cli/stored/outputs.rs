@@ -21,7 +21,7 @@ const OUTPUTS: [(&str, &str); 12] = [
     ("journals/loss-0.5.0.json", "cluster"),
 ];
 
-pub fn open(stored: &mut Stored) {
+pub(crate) fn open(stored: &mut Stored) {
     for (file, schema) in OUTPUTS {
         let schema = fs::read(root().join(format!("docs/{schema}.schema.json")));
         let schema = serde_json::from_slice(&schema.expect("it is there")).expect("it is JSON");

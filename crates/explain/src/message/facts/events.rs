@@ -8,7 +8,7 @@ use highwater_sim::TraceEvent;
 
 /// An event as a sentence.
 #[expect(clippy::too_many_lines, reason = "a flat match over all events")]
-pub fn sentence(t: &FactWriter, id: FactId, who: NodeId, event: Event) -> String {
+pub(crate) fn sentence(t: &FactWriter, id: FactId, who: NodeId, event: Event) -> String {
     use Event::*;
     let (x, who) = (t.names.texts, &who);
     let say = |value: &dyn Say| value.say(&t.names);

@@ -5,7 +5,7 @@ use crate::message::names::Say;
 use highwater_protocol::group::Departure;
 use highwater_protocol::{Event, NodeId, Offset};
 
-pub fn sentence(t: &FactWriter, who: NodeId, event: Event) -> String {
+pub(crate) fn sentence(t: &FactWriter, who: NodeId, event: Event) -> String {
     use Event::*;
     let say = |value: &dyn Say| value.say(&t.names);
     let (x, who) = (t.names.texts, &say(&who));

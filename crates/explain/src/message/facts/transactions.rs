@@ -5,7 +5,7 @@ use crate::message::names::Say;
 use highwater_protocol::transaction::{Ending, TransactionalId};
 use highwater_protocol::{Event, NodeId};
 
-pub fn sentence(t: &FactWriter, who: NodeId, event: Event) -> String {
+pub(crate) fn sentence(t: &FactWriter, who: NodeId, event: Event) -> String {
     use Event::*;
     let say = |value: &dyn Say| value.say(&t.names);
     // A member and its output are one node, with two names.

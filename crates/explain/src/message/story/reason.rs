@@ -41,7 +41,7 @@ impl StoryWriter<'_> {
     }
 
     /// The reason of the part of a harm that a subject is about; `None` if it is no harm.
-    pub fn reason_for_subject(&self, subject: &Subject) -> Option<String> {
+    pub(crate) fn reason_for_subject(&self, subject: &Subject) -> Option<String> {
         self.why.causes_for(subject).iter().find_map(|cause| self.reason_of(cause))
     }
 

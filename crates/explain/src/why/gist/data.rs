@@ -64,7 +64,7 @@ pub enum Slow {
 }
 
 impl Slow {
-    pub fn of(reason: &Reason) -> Option<Slow> {
+    pub(crate) fn of(reason: &Reason) -> Option<Slow> {
         match reason.because {
             Because::SlowLink { link, latency } => Some(Slow::Link(link, latency)),
             Because::SlowAnswers { leader } => Some(Slow::Answers(leader, reason.duration()?)),
@@ -72,7 +72,7 @@ impl Slow {
         }
     }
 
-    pub fn link(&self) -> Option<LinkSpec> {
+    pub(crate) fn link(&self) -> Option<LinkSpec> {
         match *self {
             Slow::Link(link, _) => Some(link),
             Slow::Answers(..) => None,
@@ -80,7 +80,7 @@ impl Slow {
     }
 
     /// Whether both are links with the same latency.
-    pub fn is_similar(&self, other: &Slow) -> bool {
+    pub(crate) fn is_similar(&self, other: &Slow) -> bool {
         matches!((self, other), (Slow::Link(_, a), Slow::Link(_, b)) if a == b)
     }
 }

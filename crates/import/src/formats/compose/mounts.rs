@@ -9,7 +9,7 @@ use crate::syntax::{Entry, shell};
 const OF_SETTINGS: [&str; 3] = ["/mnt/shared/config", "/kafka/config", "/kafka/config/kraft"];
 
 /// A volume with its source as the key, and its path in the container as the value.
-pub fn parse(volume: &Yaml, fill: &dyn Fn(&Entry) -> Entry) -> Option<Entry> {
+pub(crate) fn parse(volume: &Yaml, fill: &dyn Fn(&Entry) -> Entry) -> Option<Entry> {
     let long = || {
         Some(format!("{}:{}", volume.text_at("source").unwrap_or(""), volume.text_at("target")?))
     };
@@ -22,7 +22,7 @@ pub fn parse(volume: &Yaml, fill: &dyn Fn(&Entry) -> Entry) -> Option<Entry> {
     Some(Entry::new(&source, &paths::normal(target.split(':').next()?), volume.place))
 }
 
-pub fn volume(item: &Yaml, fill: &dyn Fn(&Entry) -> Entry) -> Option<Volume> {
+pub(crate) fn volume(item: &Yaml, fill: &dyn Fn(&Entry) -> Entry) -> Option<Volume> {
     let Entry { key, value: path, place, .. } = parse(item, fill)?;
     let is_read_only = item.text_at("read_only") == Some("true")
         || item.text().is_some_and(|it| it.split([':', ',']).skip(2).any(|it| it == "ro"));
@@ -32,13 +32,13 @@ pub fn volume(item: &Yaml, fill: &dyn Fn(&Entry) -> Entry) -> Option<Volume> {
 }
 
 /// The path of a volume of the type `tmpfs`, or of an item of the key `tmpfs`.
-pub fn in_memory(item: &Yaml) -> Option<String> {
+pub(crate) fn in_memory(item: &Yaml) -> Option<String> {
     Some(paths::normal(item.text_at("target").or(item.text())?.split(':').next()?))
 }
 
 /// The properties and the scripts that the commands name, and those that an image reads by itself.
 /// They have the form of [`parse`]. A named volume starts empty, so it has none.
-pub fn files(mounts: &[Entry], commands: &str) -> Vec<Entry> {
+pub(crate) fn files(mounts: &[Entry], commands: &str) -> Vec<Entry> {
     let mut files = Vec::new();
     for mount in mounts.iter().filter(|it| it.key.contains(['/', '$']) || it.key.starts_with('.')) {
         let target = &*mount.value;

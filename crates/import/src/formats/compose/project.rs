@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The longest chain of `extends` that is followed.
 const EXTENDS_MAX: usize = 8;
 
-pub struct Project<'a> {
+pub(crate) struct Project<'a> {
     files: &'a [File],
     documents: &'a [Yaml],
     variable_files: &'a [(usize, Vec<Entry>)],
@@ -27,7 +27,7 @@ pub struct Project<'a> {
 }
 
 impl<'a> Project<'a> {
-    pub fn new(
+    pub(crate) fn new(
         documents: &'a [Yaml],
         variables: &'a [(usize, Vec<Entry>)],
         files: &'a [File],
@@ -91,16 +91,16 @@ impl<'a> Project<'a> {
         exact.or_else(|| all.iter().find(is_namesake))
     }
 
-    pub fn document(&self, path: &Entry) -> Option<&'a Yaml> {
+    pub(crate) fn document(&self, path: &Entry) -> Option<&'a Yaml> {
         self.find(path, self.documents, |document| document.place.file)
     }
 
-    pub fn variables(&self, path: &Entry) -> Option<&'a (usize, Vec<Entry>)> {
+    pub(crate) fn variables(&self, path: &Entry) -> Option<&'a (usize, Vec<Entry>)> {
         self.find(path, self.variable_files, |(file, _)| *file)
     }
 
     /// In the order in which they first appear. A file that is only extended starts nothing.
-    pub fn services(&self) -> Vec<Service> {
+    pub(crate) fn services(&self) -> Vec<Service> {
         let file = |path: Entry| Some((path.place.file, self.document(&path)?.place.file));
         let all = self.documents.iter().flat_map(services);
         let extended = all.filter_map(|(_, service)| file(service.entry_at("extends.file")?));
@@ -241,7 +241,7 @@ impl<'a> Project<'a> {
     }
 
     /// A value that is one variable stands where that is set.
-    pub fn filled(&self, entry: &Entry) -> Entry {
+    pub(crate) fn filled(&self, entry: &Entry) -> Entry {
         let included = self.included.get(&entry.place.file);
         let get = |name: &str| self.values.get(name).or_else(|| find(included?, name));
         let unset = OnceCell::new();

@@ -28,7 +28,7 @@ const OF_TOOLS: [&str; 9] = [
 ];
 
 /// A service of Compose, or a container of a pod.
-pub struct Service {
+pub(crate) struct Service {
     pub name: String,
     pub tool: Tool,
     pub place: Place,
@@ -62,7 +62,7 @@ pub struct Service {
     pub profiles: Vec<String>,
 }
 
-pub struct Volume {
+pub(crate) struct Volume {
     pub path: String,
     pub place: Place,
     /// Whether its content outlasts the container.
@@ -75,7 +75,7 @@ pub struct Volume {
 }
 
 /// A file in a container.
-pub struct Mounted {
+pub(crate) struct Mounted {
     pub path: String,
     pub text: String,
     pub start: Place,
@@ -83,7 +83,7 @@ pub struct Mounted {
 
 impl Service {
     /// Adds the mounted scripts that its commands run to those commands.
-    pub fn with_scripts(mut self) -> Service {
+    pub(crate) fn with_scripts(mut self) -> Service {
         for commands in [&mut self.commands, &mut self.hooks] {
             let named = || commands.iter().flat_map(|(text, _)| shell::paths(text));
             let is_run = |it: &&Mounted| {
@@ -96,14 +96,14 @@ impl Service {
         self
     }
 
-    pub fn runs(&self, part: &str) -> bool {
+    pub(crate) fn runs(&self, part: &str) -> bool {
         let mut lines =
             self.commands.iter().flat_map(|(text, _)| text.lines().map(str::trim_start));
         lines.any(|it| !it.starts_with('#') && format!(" {it}").contains(part))
     }
 
     /// Reads the topics and the producers of a container that is no node.
-    pub fn read_program(&self, reader: &mut Reader) {
+    pub(crate) fn read_program(&self, reader: &mut Reader) {
         let is_last = |it: &&Entry| {
             find(&self.variables, &it.key).is_some_and(|last| std::ptr::eq(*it, last))
         };
@@ -128,7 +128,7 @@ impl Service {
     }
 
     /// Whether a folder is known to outlast the container. The innermost mount decides.
-    pub fn keeps(&self, folder: &str) -> bool {
+    pub(crate) fn keeps(&self, folder: &str) -> bool {
         let holds = |path: &str| path.starts_with('/') && paths::is_within(folder, path);
         let volumes = self.volumes.iter().map(|it| (&it.path, it.is_persistent));
         let mounts = volumes.chain(self.in_memory.iter().map(|path| (path, false)));
@@ -141,30 +141,30 @@ impl Service {
     }
 
     /// A hash of what a patch could change, and so have the container replaced.
-    pub fn definition(&self) -> u64 {
+    pub(crate) fn definition(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         self.variables.iter().for_each(|it| (&it.key, &it.value).hash(&mut hasher));
         self.commands.iter().chain(&self.hooks).for_each(|(text, _)| text.hash(&mut hasher));
         hasher.finish()
     }
 
-    pub fn note_missing_files(&self, reader: &mut Reader) {
+    pub(crate) fn note_missing_files(&self, reader: &mut Reader) {
         for file in &self.missing_files {
             reader.note(file.place, Problem::NeedsFile { name: file.value.clone() });
         }
     }
 
-    pub fn is_node(&self) -> bool {
+    pub(crate) fn is_node(&self) -> bool {
         Kafka::of(self).is_some()
     }
 
-    pub fn is_only_controller(&self) -> bool {
+    pub(crate) fn is_only_controller(&self) -> bool {
         let roles = |it: Kafka| server::roles(&find(&it.start.entries, "process.roles")?.value);
         Kafka::of(self).and_then(roles) == Some(Roles::Controller)
     }
 
     /// Whether a host in lower case is this container, or one of this workload's pods.
-    pub fn answers_to(&self, host: &str) -> bool {
+    pub(crate) fn answers_to(&self, host: &str) -> bool {
         let short = host.split('.').next().unwrap_or_default();
         let is_own = |own: &String| {
             own.eq_ignore_ascii_case(host)
@@ -174,20 +174,20 @@ impl Service {
     }
 
     /// The number of this StatefulSet's pod in a host of the form `pod.service`.
-    pub fn pod_number(&self, host: &str) -> Option<u32> {
+    pub(crate) fn pod_number(&self, host: &str) -> Option<u32> {
         let mut labels = host.split('.');
         let (set, number) = labels.next()?.rsplit_once('-')?;
         let name = format!("{set}.{}", labels.next()?);
         number.parse().ok().filter(|_| self.namespace.is_some() && self.hosts.contains(&name))
     }
 
-    pub fn is_zookeeper(&self) -> bool {
+    pub(crate) fn is_zookeeper(&self) -> bool {
         self.image.as_ref().is_some_and(|it| image::is_zookeeper(&it.value))
             || self.runs("zookeeper-server-start") && !self.runs("kafka-server-start")
     }
 
     /// Its variables, and then those that its command exports.
-    pub fn all_variables(&self) -> Vec<Entry> {
+    pub(crate) fn all_variables(&self) -> Vec<Entry> {
         let exported = self.commands.iter().flat_map(|(text, place)| shell::exports(text, *place));
         // Pods work these out from their names.
         let is_computed = |it: &Entry| {
@@ -197,7 +197,7 @@ impl Service {
     }
 
     /// Whether it may be a node although nothing that was read makes it one.
-    pub fn is_unclear(&self) -> bool {
+    pub(crate) fn is_unclear(&self) -> bool {
         let is_named = |name: &str| {
             let name = name.trim_end_matches(|c: char| c.is_ascii_digit() || "-_".contains(c));
             ["kafka", "broker"].iter().any(|end| name.ends_with(end))
@@ -221,7 +221,7 @@ impl Service {
 }
 
 /// A command that is one text or a list of words, and where its last word begins.
-pub fn command(node: &Yaml) -> Option<(String, Place)> {
+pub(crate) fn command(node: &Yaml) -> Option<(String, Place)> {
     let words = node.one_or_more();
     let text = words.iter().filter_map(Yaml::text).collect::<Vec<_>>().join(" ");
     Some((text.trim().to_owned(), words.last()?.place)).filter(|(text, _)| !text.is_empty())

@@ -23,7 +23,7 @@ const SHIPPED: [&str; 3] = ["config", "kraft", "kafka"];
 /// Programs that can replace a file.
 const COPYING: [&str; 7] = ["cp", "mv", "cat", "tee", "envsubst", "curl", "wget"];
 
-pub struct Start {
+pub(crate) struct Start {
     /// Kafka's settings. Of two with the same name, the later counts.
     pub entries: Vec<Entry>,
     /// Where those of a file begin.
@@ -38,7 +38,7 @@ pub struct Start {
 }
 
 impl Start {
-    pub fn of(service: &Service, image: &Image) -> Start {
+    pub(crate) fn of(service: &Service, image: &Image) -> Start {
         let call = service.calls(&["kafka-server-start"]).pop();
         let is_own = |name: &str| service.files.iter().any(|it| it.path.ends_with(name.trim()));
         let runs_image = OF_IMAGES.iter().any(|it| service.runs(it) && !is_own(it));
@@ -95,7 +95,7 @@ impl Start {
 }
 
 impl Mounted {
-    pub fn entries(&self) -> Vec<Entry> {
+    fn entries(&self) -> Vec<Entry> {
         properties::parse(&self.text, self.start).0
     }
 }

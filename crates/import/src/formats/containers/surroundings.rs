@@ -10,7 +10,7 @@ use crate::syntax::{Entry, find};
 use std::collections::BTreeSet;
 
 /// Records the names that lead to the nodes' containers, also to those that aren't started.
-pub fn add_hosts(nodes: &[Kafka], reader: &mut Reader) {
+pub(crate) fn add_hosts(nodes: &[Kafka], reader: &mut Reader) {
     let named = &mut reader.named;
     for service in nodes.iter().map(|node| node.service) {
         let own = service.hosts.iter().map(|host| host.to_ascii_lowercase());
@@ -31,7 +31,7 @@ pub fn add_hosts(nodes: &[Kafka], reader: &mut Reader) {
 }
 
 /// Notes the voters of a cluster whose address doesn't lead to their node.
-pub fn check_voters(nodes: &[Kafka], services: &[Service], reader: &mut Reader) {
+pub(crate) fn check_voters(nodes: &[Kafka], services: &[Service], reader: &mut Reader) {
     let hosts = || services.iter().flat_map(|service| &service.hosts);
     for node in nodes.iter().filter(|node| !node.service.has_other_network) {
         let Some(list) = find(&node.start.entries, VOTERS) else { continue };
@@ -131,7 +131,7 @@ fn is_no_pod(host: &str, node: &Kafka, hosts: &[&String]) -> bool {
         && !hosts.iter().any(|it| **it == format!("{set}.{service}") || it.contains(['$', '{']))
 }
 
-pub fn check_cluster_ids(nodes: &[Kafka], reader: &mut Reader) {
+pub(crate) fn check_cluster_ids(nodes: &[Kafka], reader: &mut Reader) {
     const NAMES: [&str; 3] = ["KAFKA_KRAFT_CLUSTER_ID", "CLUSTER_ID", "KAFKA_CLUSTER_ID"];
     let id = |node: &Kafka| {
         find(&node.start.entries, "process.roles")?;
@@ -172,13 +172,13 @@ fn data_folders(node: &Kafka) -> Vec<Entry> {
 }
 
 /// Whether all of a node's data is known to outlast its container.
-pub fn keeps_data(node: &Kafka) -> bool {
+pub(crate) fn keeps_data(node: &Kafka) -> bool {
     let folders = data_folders(node);
     !folders.is_empty() && folders.iter().all(|folder| node.service.keeps(&folder.value))
 }
 
 /// Notes data in a volume that a node can't write, shares with another node, or deletes.
-pub fn check_volumes(nodes: &[Kafka], reader: &mut Reader) {
+pub(crate) fn check_volumes(nodes: &[Kafka], reader: &mut Reader) {
     let mut taken = BTreeSet::new();
     for node in nodes {
         let folders: BTreeSet<String> = data_folders(node).into_iter().map(|it| it.value).collect();
@@ -204,7 +204,7 @@ pub fn check_volumes(nodes: &[Kafka], reader: &mut Reader) {
 }
 
 /// Notes a node that keeps its data in memory, or has a volume for it and writes it elsewhere.
-pub fn check_data(node: &Kafka, reader: &mut Reader) {
+pub(crate) fn check_data(node: &Kafka, reader: &mut Reader) {
     let service = node.service;
     let lasting = || service.volumes.iter().filter(|volume| volume.lasts);
     let has_volume = service.has_unused_claim || lasting().any(is_for_data);

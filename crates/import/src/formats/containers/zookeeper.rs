@@ -16,7 +16,7 @@ const ENSEMBLE: [&str; 2] = ["ZOO_SERVERS", "ZOOKEEPER_SERVERS"];
 const IDS: [&str; 3] = ["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"];
 
 /// Notes servers that the files don't run, or that one failure leaves the nodes without ZooKeeper.
-pub fn check(services: &[Service], node: &Kafka, reader: &mut Reader) {
+pub(crate) fn check(services: &[Service], node: &Kafka, reader: &mut Reader) {
     if reader.metadata.is_none_or(|it| it.value != Metadata::ZooKeeper) {
         return;
     }

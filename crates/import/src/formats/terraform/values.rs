@@ -20,7 +20,7 @@ const CONVERSIONS: [&str; 5] = ["toset", "tomap", "tolist", "tostring", "tonumbe
 
 /// One use of a module's folder.
 #[derive(Clone)]
-pub struct Scope<'a> {
+pub(crate) struct Scope<'a> {
     /// The names of the calls that lead here, each with a dot after it.
     pub path: String,
     folder: String,
@@ -33,7 +33,7 @@ pub struct Scope<'a> {
 
 /// A block or an expression, with its name and the scope of its references.
 #[derive(Clone)]
-pub struct Value<'a> {
+pub(crate) struct Value<'a> {
     pub key: &'a str,
     pub node: &'a Yaml,
     pub scope: Rc<Scope<'a>>,
@@ -44,24 +44,24 @@ impl<'a> Value<'a> {
         Value { key, node, scope: self.scope.clone() }
     }
 
-    pub fn at(&self, path: &'a str) -> Option<Value<'a>> {
+    fn at(&self, path: &'a str) -> Option<Value<'a>> {
         Some(self.with(path.rsplit('.').next()?, self.node.at(path)?))
     }
 
     /// The values of a map, or the items of a list. A text in a list is its own key.
-    pub fn children(&self) -> impl Iterator<Item = Value<'a>> {
+    pub(crate) fn children(&self) -> impl Iterator<Item = Value<'a>> {
         let items = self.node.items().iter().map(|it| self.with(it.text().unwrap_or(""), it));
         self.node.pairs().iter().map(|(key, it)| self.with(key, it)).chain(items)
     }
 
     /// A block's name among all uses of its module.
-    pub fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         let each = self.scope.each.iter().map(|it| format!(".{}", it.key));
         format!("{}{}{}", self.scope.path, self.key, each.collect::<String>())
     }
 }
 
-pub fn blocks<'a>(file: &'a Yaml, start: &str) -> impl Iterator<Item = (&'a str, &'a Yaml)> {
+pub(crate) fn blocks<'a>(file: &'a Yaml, start: &str) -> impl Iterator<Item = (&'a str, &'a Yaml)> {
     file.pairs().iter().filter_map(move |(key, block)| Some((key.strip_prefix(start)?, block)))
 }
 
@@ -75,7 +75,7 @@ fn argument<'t>(call: &'t str, function: &str) -> Option<&'t str> {
     call.strip_prefix(function)?.strip_prefix('(')?.strip_suffix(')')
 }
 
-pub struct Modules<'a> {
+pub(crate) struct Modules<'a> {
     /// Each file with its folder.
     documents: Vec<(String, &'a Yaml)>,
     files: &'a [File],
@@ -87,7 +87,7 @@ pub struct Modules<'a> {
 }
 
 impl<'a> Modules<'a> {
-    pub fn new(
+    pub(crate) fn new(
         documents: &'a [Yaml],
         loaded: &'a [(usize, String)],
         files: &'a [File],
@@ -121,12 +121,12 @@ impl<'a> Modules<'a> {
         }
     }
 
-    pub fn name(&self, node: &Yaml) -> &'a str {
+    pub(crate) fn name(&self, node: &Yaml) -> &'a str {
         &self.files[node.place.file].name
     }
 
     /// The text of a file that `from` names.
-    pub fn load(&self, from: &Yaml, path: &str) -> Option<Yaml> {
+    pub(crate) fn load(&self, from: &Yaml, path: &str) -> Option<Yaml> {
         let path = paths::beside(self.name(from), path);
         let (file, text) =
             self.loaded.iter().find(|it| paths::normal(&self.files[it.0].name) == path)?;
@@ -134,7 +134,7 @@ impl<'a> Modules<'a> {
     }
 
     /// The folder of a call's module, if that is among the files.
-    pub fn source(&self, call: &Yaml) -> Option<String> {
+    pub(crate) fn source(&self, call: &Yaml) -> Option<String> {
         let source = call.text_at("source").filter(|source| source.starts_with('.'))?;
         let folder = paths::beside(self.name(call), source);
         self.documents.iter().any(|it| it.0 == folder).then_some(folder)
@@ -146,12 +146,12 @@ impl<'a> Modules<'a> {
     }
 
     /// The blocks whose keys have this start, as often as Terraform creates them.
-    pub fn blocks(&self, start: &str) -> Vec<Value<'a>> {
+    pub(crate) fn blocks(&self, start: &str) -> Vec<Value<'a>> {
         self.scopes.iter().flat_map(|scope| self.instances(scope, start)).collect()
     }
 
     /// The `for_each` of each such block, with the block.
-    pub fn repeated(&self, start: &str) -> Vec<(&'a Yaml, Value<'a>)> {
+    pub(crate) fn repeated(&self, start: &str) -> Vec<(&'a Yaml, Value<'a>)> {
         let of_scope = |scope: &Rc<Scope<'a>>| {
             let each = |(key, node)| {
                 Some((node, self.at(&Value { key, node, scope: scope.clone() }, "for_each")?))
@@ -234,21 +234,21 @@ impl<'a> Modules<'a> {
         }
     }
 
-    pub fn named(&self, reference: &str, scope: &Rc<Scope<'a>>) -> Option<Value<'a>> {
+    pub(crate) fn named(&self, reference: &str, scope: &Rc<Scope<'a>>) -> Option<Value<'a>> {
         Some(self.resolved(self.lookup(reference, scope, &mut { STEPS_MAX })?))
     }
 
     /// The value at the end of the references.
-    pub fn resolved(&self, value: Value<'a>) -> Value<'a> {
+    pub(crate) fn resolved(&self, value: Value<'a>) -> Value<'a> {
         self.follow(value, &mut { STEPS_MAX })
     }
 
-    pub fn at(&self, block: &Value<'a>, path: &'a str) -> Option<Value<'a>> {
+    pub(crate) fn at(&self, block: &Value<'a>, path: &'a str) -> Option<Value<'a>> {
         Some(self.resolved(block.at(path)?))
     }
 
     /// A value that is one reference stands where that is set.
-    pub fn filled(&self, entry: Entry, scope: &Rc<Scope<'a>>) -> Entry {
+    pub(crate) fn filled(&self, entry: Entry, scope: &Rc<Scope<'a>>) -> Entry {
         let (mut found, mut scope, steps) = (entry.clone(), scope.clone(), &mut { STEPS_MAX });
         while let Some(text) = expression(&found.value) {
             if let Some(each) = scope.each.as_ref().filter(|_| text == "each.key") {
@@ -269,7 +269,7 @@ impl<'a> Modules<'a> {
         if found.is_unresolved() { entry } else { found }
     }
 
-    pub fn entry(&self, block: &Value<'a>, path: &'a str) -> Option<Entry> {
+    pub(crate) fn entry(&self, block: &Value<'a>, path: &'a str) -> Option<Entry> {
         let value = block.at(path)?;
         let entry = self.filled(value.node.entry(value.key), &value.scope);
         // What is missing has the name that the reader looks for.

@@ -9,11 +9,11 @@ use crate::{Input, Setup};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The texts of the files that have changed, by their index among the inputs.
-pub type Texts = BTreeMap<usize, String>;
+pub(crate) type Texts = BTreeMap<usize, String>;
 
 /// Why a change is not part of the patch.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Refusal {
+pub(crate) enum Refusal {
     /// It is no edit, has its risk already, can't be written, or has no effect.
     NoEdit,
     /// The cluster may have too few brokers.
@@ -28,7 +28,7 @@ pub enum Refusal {
     UnsafeForOthers { weakens: bool },
 }
 
-pub struct Draft<'a> {
+pub(crate) struct Draft<'a> {
     survey: &'a Survey<'a>,
     options: &'a Options,
     /// Each group's setup before the patch.
@@ -36,23 +36,23 @@ pub struct Draft<'a> {
     pub texts: Texts,
 }
 
-pub fn changes(report: &DrillReport) -> impl Iterator<Item = &DrillChange> {
+pub(crate) fn changes(report: &DrillReport) -> impl Iterator<Item = &DrillChange> {
     let of_findings = report.findings.iter().flat_map(|finding| &finding.changes);
     of_findings.chain(report.remarks.iter().flat_map(|remark| &remark.changes))
 }
 
 impl<'a> Draft<'a> {
-    pub fn new(survey: &'a Survey<'a>, options: &'a Options) -> Draft<'a> {
+    pub(crate) fn new(survey: &'a Survey<'a>, options: &'a Options) -> Draft<'a> {
         let originals =
             survey.groups.iter().map(|it| as_drilled(survey, it, survey.inputs)).collect();
         Draft { survey, options, originals, texts: Texts::new() }
     }
 
-    pub fn report(&self, group: &Group) -> Option<DrillReport> {
+    pub(crate) fn report(&self, group: &Group) -> Option<DrillReport> {
         Some(self.drill(group, &self.texts)?.1)
     }
 
-    pub fn drill(&self, group: &Group, texts: &Texts) -> Option<(Setup, DrillReport)> {
+    pub(crate) fn drill(&self, group: &Group, texts: &Texts) -> Option<(Setup, DrillReport)> {
         let mut inputs: Vec<Input> = self.survey.inputs.to_vec();
         texts.iter().for_each(|(file, text)| inputs[*file].text = text);
         let setup = as_drilled(self.survey, group, &inputs);
@@ -62,7 +62,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Makes some of a report's changes. False if it can make none.
-    pub fn advance(&mut self, group: &Group, report: &DrillReport) -> bool {
+    pub(crate) fn advance(&mut self, group: &Group, report: &DrillReport) -> bool {
         // A new line moves those below it, so it needs a drill of its own.
         let (insertions, in_place): (Vec<_>, Vec<_>) = changes(report)
             .filter(|change| !change.edits.is_empty() && change.risk.is_none())
@@ -82,7 +82,7 @@ impl<'a> Draft<'a> {
     }
 
     /// The texts after some changes of a report. No edit gets into a patch in another way.
-    pub fn try_changes(
+    pub(crate) fn try_changes(
         &self,
         group: &Group,
         report: &DrillReport,

@@ -9,9 +9,9 @@ use std::ops::Range;
 const ELSEWHERE: [&str; 3] = ["value", "Default", "default"];
 
 /// Says whether a variable has several uses.
-pub type IsShared<'a> = &'a dyn Fn(&str) -> bool;
+pub(crate) type IsShared<'a> = &'a dyn Fn(&str) -> bool;
 
-pub fn splice(text: &str, edit: &Edit, is_shared: IsShared) -> Option<Splice> {
+pub(crate) fn splice(text: &str, edit: &Edit, is_shared: IsShared) -> Option<Splice> {
     let mut lines = text.split_inclusive('\n');
     let start: usize = lines.by_ref().take(edit.place.line as usize - 1).map(str::len).sum();
     let line = lines.next()?.trim_end_matches(['\r', '\n']);

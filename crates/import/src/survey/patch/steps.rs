@@ -5,7 +5,7 @@ use crate::drill::DrillChange;
 use highwater_words::{DrillTexts, Lang, texts};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Stage {
+pub(crate) enum Stage {
     BeforeRollout,
     AfterRollout,
     /// The edits that aren't on the list. Several need a reassignment first.
@@ -17,10 +17,10 @@ pub enum Stage {
 }
 
 /// What to do, and what to write or to run for that. The latter can have several lines.
-pub type Said = (String, Option<String>);
+pub(crate) type Said = (String, Option<String>);
 
 #[derive(Clone)]
-pub struct Step {
+pub(crate) struct Step {
     pub stage: Stage,
     pub change: DrillChange,
     /// Why the patch refused the change, if its message doesn't say.
@@ -46,7 +46,7 @@ impl Step {
 }
 
 /// The steps of all setups, numbered in order. Each setup has its name.
-pub fn numbered(setups: &[(&str, Vec<Step>)], lang: Lang) -> Vec<Said> {
+pub(crate) fn numbered(setups: &[(&str, Vec<Step>)], lang: Lang) -> Vec<Said> {
     let (t, separator) = (texts(lang).drill, texts(lang).page.list_separator);
     // Several setups can be parts of one cluster, so each stage has the steps of all.
     let mut stages: Vec<Stage> = setups.iter().flat_map(|it| &it.1).map(|it| it.stage).collect();

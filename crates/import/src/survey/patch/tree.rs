@@ -32,7 +32,7 @@ struct Tree<'a> {
     documents: Vec<usize>,
 }
 
-pub fn splice(text: &str, edit: &Edit) -> Option<Splice> {
+pub(crate) fn splice(text: &str, edit: &Edit) -> Option<Splice> {
     let (tree, line) = (Tree::parse(text)?, edit.place.line);
     let (map, path, leaf) = match &edit.kind {
         Kind::Insert(path, leaf) => (tree.map_on(line)?, path, leaf),

@@ -14,7 +14,7 @@ const WARM_HEALTHY: Micros = Micros::from_secs(1);
 /// A client may learn of a fault only at its next heartbeat, and give results until then.
 const AFTERMATH: Micros = Micros::from_secs(3);
 /// Enough ids to notice a program that drops one in twenty.
-pub const BURST: u32 = 60;
+pub(crate) const BURST: u32 = 60;
 /// For a program that reads only some partitions, or none.
 const OTHER_PARTITIONS: Micros = Micros::from_secs(10);
 /// How long results are awaited for ids that the program is past: after faults, and without any.

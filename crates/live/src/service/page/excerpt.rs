@@ -33,7 +33,7 @@ const ENTRY_MAX: usize = 60;
 const GAP: &str = "\t…";
 
 /// A line, with the stack trace that follows it.
-pub struct Entry {
+pub(crate) struct Entry {
     pub time: Time,
     pub lines: Vec<String>,
     pub is_error: bool,
@@ -43,7 +43,7 @@ pub struct Entry {
 
 /// The lines before this time. If the id comes up later, they go on until then. If there are none,
 /// the later lines are all that can explain the harm.
-pub fn until(lines: &[Line], end: Time, mentions: impl Fn(&str) -> bool) -> &[Line] {
+pub(crate) fn until(lines: &[Line], end: Time, mentions: impl Fn(&str) -> bool) -> &[Line] {
     let mentioning = lines.iter().filter(|line| mentions(&line.text)).take(MENTIONS_MAX);
     let end = mentioning.map(|line| line.time + SAME_EVENT).fold(end, Ord::max);
     match lines.partition_point(|line| line.time < end) {
@@ -53,7 +53,11 @@ pub fn until(lines: &[Line], end: Time, mentions: impl Fn(&str) -> bool) -> &[Li
 }
 
 /// The entries that mention the id, each kind of error, and what is next to a step.
-pub fn choose(lines: &[Line], mentions: impl Fn(&str) -> bool, steps: &[Time]) -> Vec<Entry> {
+pub(crate) fn choose(
+    lines: &[Line],
+    mentions: impl Fn(&str) -> bool,
+    steps: &[Time],
+) -> Vec<Entry> {
     let groups = group(lines);
     let indices = || 0..groups.len();
     let mentioning = indices().filter(|it| groups[*it].iter().any(|line| mentions(&line.text)));

@@ -16,7 +16,7 @@ const REFUSED: [&str; 4] = ["count", "keys", "transactional.id", "input"];
 
 /// The producer of one input.
 #[derive(Clone)]
-pub struct Feed {
+pub(crate) struct Feed {
     pub name: String,
     /// A free name, for a producer of malformed records.
     pub spoiler: String,
@@ -24,20 +24,20 @@ pub struct Feed {
     pub settings: Vec<Setting>,
 }
 
-pub struct Feeds {
+pub(crate) struct Feeds {
     pub inputs: Vec<Input>,
     /// One for each input.
     pub feeds: Vec<Feed>,
     pub rate: String,
 }
 
-pub fn refusal(file: &Script, line: &Line, (reason, help): (&str, &str)) -> Error {
+pub(crate) fn refusal(file: &Script, line: &Line, (reason, help): (&str, &str)) -> Error {
     Error::new(format!("{}:{}: {reason}", file.source.name, line.number), help)
 }
 
 impl Feeds {
     /// A producer of the `file` with a `sample` is an input, as is each of the `given` ones.
-    pub fn new(
+    pub(crate) fn new(
         file: &Script,
         statements: &[(&Line, &Statement)],
         given: Vec<Input>,
@@ -83,18 +83,18 @@ impl Feeds {
         self.feeds.iter().any(|feed| feed.name == name)
     }
 
-    pub fn is_declared_by(&self, statement: &Statement) -> bool {
+    pub(crate) fn is_declared_by(&self, statement: &Statement) -> bool {
         matches!(statement, Statement::Producer(line) if self.has(&line.name.value))
     }
 
     /// Whether an action says when a feed writes.
-    pub fn is_paced_by(&self, action: &Action) -> bool {
+    pub(crate) fn is_paced_by(&self, action: &Action) -> bool {
         matches!(action.bare(), Action::Rate { producer, .. } | Action::Produce { producer, .. }
             if self.has(&producer.value))
     }
 
     /// Whether an action crashes, pauses, stops or starts a feed.
-    pub fn is_disturbed_by(&self, action: &Action) -> bool {
+    pub(crate) fn is_disturbed_by(&self, action: &Action) -> bool {
         matches!(action.bare(), Action::Process { node, .. } | Action::Restart { node, .. }
             if matches!(&node.value, NodeRef::Producer(name) if self.has(name)))
     }

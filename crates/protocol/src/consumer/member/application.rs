@@ -83,7 +83,7 @@ impl Next {
 }
 
 impl Application {
-    pub fn next_timeout(&self) -> Time {
+    pub(crate) fn next_timeout(&self) -> Time {
         match self.activity {
             Activity::Searching { until } | Activity::Processing { until } => until,
             Activity::Committing { deadline, .. } | Activity::Closing { deadline } => deadline,
@@ -94,7 +94,7 @@ impl Application {
     }
 
     /// Since when it has been outside of `poll`, if it is.
-    pub fn away_since(&self) -> Option<Time> {
+    pub(crate) fn away_since(&self) -> Option<Time> {
         match self.activity {
             Activity::Processing { .. }
             | Activity::Writing
@@ -105,7 +105,7 @@ impl Application {
 
     /// The commit that it waits for has succeeded or failed. It goes on either way, but doesn't
     /// process records that it meant to commit first.
-    pub fn commit_ended(&mut self, succeeded: bool) {
+    pub(crate) fn commit_ended(&mut self, succeeded: bool) {
         if let Activity::Committing { then, .. } = self.activity {
             self.activity = Activity::Continuing(then);
             self.records.retain(|_| succeeded);

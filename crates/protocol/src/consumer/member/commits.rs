@@ -36,26 +36,26 @@ struct Commit {
 }
 
 impl Commits {
-    pub fn next_automatic(&self) -> Time {
+    pub(crate) fn next_automatic(&self) -> Time {
         self.next_automatic.unwrap_or(Time::NEVER)
     }
 
     /// The time until the next automatic commit starts anew with each assignment.
-    pub fn start_interval(&mut self, until: Time) {
+    pub(crate) fn start_interval(&mut self, until: Time) {
         self.next_automatic = Some(until);
     }
 
     /// Whether an automatic commit is due, or is being tried again.
-    pub fn is_due(&self, now: Time) -> bool {
+    pub(crate) fn is_due(&self, now: Time) -> bool {
         self.next_automatic() <= now || self.is_retrying
     }
 
-    pub fn is_waiting(&self) -> bool {
+    pub(crate) fn is_waiting(&self) -> bool {
         self.unsent.is_some()
     }
 
     /// Nobody waits for a commit any more, and none is sent.
-    pub fn forget(&mut self) {
+    pub(crate) fn forget(&mut self) {
         self.unsent = None;
         self.in_flight.iter_mut().for_each(|commit| commit.is_awaited = false);
     }

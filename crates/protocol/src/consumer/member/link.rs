@@ -48,7 +48,7 @@ pub(super) struct Link {
 }
 
 impl Link {
-    pub fn new(id: MemberId) -> Link {
+    pub(crate) fn new(id: MemberId) -> Link {
         let first = Connection::first(id.consumer, id.consumer, Channel::Client, id.incarnation);
         let requester = Requester::new(Connection { thread: THREAD, ..first });
         Link {
@@ -63,7 +63,7 @@ impl Link {
         }
     }
 
-    pub fn next_timeout(&self, now: Time) -> Time {
+    pub(crate) fn next_timeout(&self, now: Time) -> Time {
         let former = self.left_behind.as_ref().map_or(Time::NEVER, |(it, _)| it.next_timeout());
         let times = [self.requester.next_timeout(), self.requester.not_before, former];
         times.into_iter().filter(|time| *time > now).min().unwrap_or(Time::NEVER)

@@ -47,7 +47,7 @@ const LATER: &str = "without=kraft,eligible_leader_replicas,alter_partition,maxi
 
 impl Cluster {
     /// Carries out one command of a script and gives what it shows.
-    pub fn run(&mut self, command: &Command) -> String {
+    pub(crate) fn run(&mut self, command: &Command) -> String {
         match command.name.as_str() {
             "cluster" => self.set_up(command),
             "run" => self.run_until(self.now + duration(command.word(0))),

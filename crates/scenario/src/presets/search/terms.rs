@@ -11,7 +11,7 @@ static ROWS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/terms.rs"));
 /// From so many bytes on, a search can be the beginning of a term.
 const BEGINNING_MIN: usize = 4;
 
-pub struct Query {
+pub(crate) struct Query {
     /// Its letters and digits, in lower case.
     letters: String,
     /// The places in `letters` where a word begins or ends, ascending.
@@ -19,7 +19,7 @@ pub struct Query {
 }
 
 impl Query {
-    pub fn new(text: &str) -> Query {
+    pub(crate) fn new(text: &str) -> Query {
         let (mut letters, mut edges, mut before) = (String::new(), Vec::new(), ' ');
         for c in text.chars() {
             let goes_on = before.is_ascii_alphanumeric()
@@ -36,7 +36,7 @@ impl Query {
     }
 
     /// The examples of the rows whose terms it has, those of the longest term first.
-    pub fn examples(&self) -> Vec<&'static Preset> {
+    pub(crate) fn examples(&self) -> Vec<&'static Preset> {
         let longest = |terms: &str| terms.split('|').filter_map(|term| self.covered(term)).max();
         let mut rows: Vec<(usize, &str)> =
             ROWS.iter().filter_map(|(ids, terms)| Some((longest(terms)?, *ids))).collect();
@@ -48,7 +48,7 @@ impl Query {
     }
 
     /// The examples of the terms that the reader may be about to type.
-    pub fn completions(&self) -> impl Iterator<Item = &'static Preset> {
+    pub(crate) fn completions(&self) -> impl Iterator<Item = &'static Preset> {
         let begins = |term: &str| {
             self.letters.len() >= BEGINNING_MIN
                 && !term.contains('+')

@@ -12,7 +12,7 @@ use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub fn read_turn(checks: &mut Checks, layout: &Layout, world: &World, turn: Turn) {
+pub(crate) fn read_turn(checks: &mut Checks, layout: &Layout, world: &World, turn: Turn) {
     checks.turns += 1;
     if let Turn::Stepped(process) = turn {
         forget(checks);
@@ -28,7 +28,7 @@ fn forget(checks: &mut Checks) {
     checks.availability.heard_until = Time::ZERO;
 }
 
-pub fn inspect(checks: &mut Checks, layout: &Layout, world: &World) {
+pub(crate) fn inspect(checks: &mut Checks, layout: &Layout, world: &World) {
     forget(checks);
     let node = layout.schedule.controller;
     let scene = &mut Scene { layout, world, node, context: &mut checks.context };

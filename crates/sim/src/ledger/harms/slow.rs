@@ -18,7 +18,7 @@ fn span(intervals: impl Iterator<Item = Interval>) -> Option<Interval> {
 
 /// From the first slow write of a producer to the last, in the partition of the slowest. The amount
 /// is the longest wait.
-pub fn slow_writes(run: &Run, ledger: &Ledger, of: u16) -> Option<Part> {
+pub(crate) fn slow_writes(run: &Run, ledger: &Ledger, of: u16) -> Option<Part> {
     let producer = &ledger.producers[usize::from(of)];
     let stops = producer.outages.stops();
     let series = span(producer.outages.partitions.iter().flat_map(|(id, outages)| {

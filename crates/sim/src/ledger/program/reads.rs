@@ -97,11 +97,11 @@ struct Progress {
 }
 
 impl Reads {
-    pub fn note_client(&mut self, connection: Serial, id: Handle) {
+    pub(crate) fn note_client(&mut self, connection: Serial, id: Handle) {
         self.clients.insert(connection, id.0);
     }
 
-    pub fn note_closed(&mut self, connection: Serial) {
+    pub(crate) fn note_closed(&mut self, connection: Serial) {
         self.clients.remove(&connection);
     }
 
@@ -110,7 +110,12 @@ impl Reads {
     }
 
     /// Finds the stretch that a fetch continues, or begins one. Returns its index.
-    pub fn note_fetch(&mut self, connection: Serial, id: PartitionId, offset: Offset) -> usize {
+    pub(crate) fn note_fetch(
+        &mut self,
+        connection: Serial,
+        id: PartitionId,
+        offset: Offset,
+    ) -> usize {
         let (client, offset) = (self.client(connection), offset.max(0));
         let partition = self.partitions.entry(id).or_default();
         let Reader { stretches, member, sharing, .. } =
@@ -135,7 +140,7 @@ impl Reads {
     }
 
     /// Returns how many records the answer has from `offset` on.
-    pub fn note_answer(
+    pub(crate) fn note_answer(
         &mut self,
         connection: Serial,
         (stretch, offset): (usize, Offset),
@@ -159,7 +164,7 @@ impl Reads {
         Some(sum)
     }
 
-    pub fn note_group_request(&mut self, connection: Serial, request: &GroupRequest) {
+    pub(crate) fn note_group_request(&mut self, connection: Serial, request: &GroupRequest) {
         let (client, id) = (self.client(connection), request.group.id);
         let (group, is_member) =
             (self.groups.entry(id).or_default(), request.generation > NO_GENERATION);
@@ -187,7 +192,12 @@ impl Reads {
     }
 
     /// A coordinator has stored a commit. A negative offset says that the group has none.
-    pub fn note_commit(&mut self, group: GroupId, id: PartitionId, offset: Offset) -> Option<()> {
+    pub(crate) fn note_commit(
+        &mut self,
+        group: GroupId,
+        id: PartitionId,
+        offset: Offset,
+    ) -> Option<()> {
         let partition = self.partitions.get_mut(&id)?;
         let readers = partition.readers_of(self.groups.get(&group)?);
         let starts = readers.iter().flat_map(|it| &it.stretches).map(|it| it.lowest);
@@ -207,20 +217,20 @@ impl Reads {
     }
 
     /// Judges records as they are deleted. Nobody skips them after that.
-    pub fn note_expired(&mut self, id: PartitionId, runs: &[RecordBatch]) {
+    pub(crate) fn note_expired(&mut self, id: PartitionId, runs: &[RecordBatch]) {
         if let Some(own) = self.partitions.get_mut(&id) {
             own.missed = own.missed_with(runs, &self.groups);
         }
     }
 
     /// How many different records the program has fetched.
-    pub fn fetched(&self) -> u64 {
+    pub(crate) fn fetched(&self) -> u64 {
         self.partitions.values().map(|own| own.fetched.len()).sum()
     }
 
     /// How many records were missed in each partition that has any, how many of them all were
     /// committed past, and how many others were passed by a reset.
-    pub fn missed(&self, sources: &Sources) -> (Vec<(PartitionId, u64)>, u64, u64) {
+    pub(crate) fn missed(&self, sources: &Sources) -> (Vec<(PartitionId, u64)>, u64, u64) {
         let Sources { layout, world, history, .. } = sources;
         let log = |id: PartitionId| {
             let mut changes = history.partition(id)?.changes.iter().rev();

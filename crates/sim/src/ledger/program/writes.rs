@@ -52,7 +52,7 @@ impl Batch {
 }
 
 impl Writes {
-    pub fn note_sent(&mut self, part: &ProducePartition, acks: Acks) {
+    pub(crate) fn note_sent(&mut self, part: &ProducePartition, acks: Acks) {
         let ProducePartition { partition, batch } = *part;
         let (first, end) = (batch.first_value, batch.first_value + u64::from(batch.count));
         if self.containing(first).is_some() {
@@ -71,7 +71,7 @@ impl Writes {
     }
 
     /// Returns how many records weren't acknowledged before.
-    pub fn acknowledge(&mut self, first: u64, time: Time, offset: Option<Offset>) -> u64 {
+    pub(crate) fn acknowledge(&mut self, first: u64, time: Time, offset: Option<Offset>) -> u64 {
         let new = self.batches.get_mut(&first).filter(|batch| batch.acknowledged.is_none());
         new.map_or(0, |batch| {
             batch.acknowledged = Some(((time, time), offset));
@@ -80,12 +80,12 @@ impl Writes {
     }
 
     /// The last batch so far of a producer's open transaction.
-    pub fn last_open(&self, producer: Identity) -> Option<u64> {
+    pub(crate) fn last_open(&self, producer: Identity) -> Option<u64> {
         self.open.get(&(producer.id, producer.epoch))?.last().copied()
     }
 
     /// Ends a producer's transaction, whose batches go up to `last`.
-    pub fn end_transaction(&mut self, producer: Identity, last: u64, decision: Decision) {
+    pub(crate) fn end_transaction(&mut self, producer: Identity, last: u64, decision: Decision) {
         let ending = match decision {
             Decision::Commit => Ending::Committed,
             Decision::Abort => Ending::Aborted,
@@ -100,7 +100,7 @@ impl Writes {
     }
 
     /// Joins the batches of a deleted run. They share their fate, so only its ends need times.
-    pub fn note_expired(&mut self, run: &RecordBatch) {
+    pub(crate) fn note_expired(&mut self, run: &RecordBatch) {
         let values = run.first_value..run.first_value + u64::from(run.count);
         let own = self.batches.extract_if(values, |_, it| it.ending != Some(Ending::Unknown));
         let own = joined(own.map(|(_, batch)| batch));
@@ -108,7 +108,7 @@ impl Writes {
     }
 
     /// A ledger that has only the fates of the records.
-    pub fn ledger(&self, sources: &Sources, locations: &Locations) -> ProgramLedger {
+    pub(crate) fn ledger(&self, sources: &Sources, locations: &Locations) -> ProgramLedger {
         let pieces = self.pieces(sources.layout.schedule.producers.len(), locations);
         let mut parts = Vec::new();
         for piece in pieces.iter().filter(|it| it.response.answer == Answer::Acknowledged) {

@@ -24,7 +24,7 @@ impl PartitionHistory {
     }
 
     /// A time, or that of its deletion if that is earlier.
-    pub fn exists_until(&self, time: Time) -> Time {
+    pub(crate) fn exists_until(&self, time: Time) -> Time {
         self.deleted_at().map_or(time, |deleted| deleted.min(time))
     }
 
@@ -51,7 +51,7 @@ impl PartitionHistory {
     }
 
     /// Intervals with fewer in-sync replicas than acks=all needs, up to a time.
-    pub fn below_min_isr(&self, until: Time) -> Vec<Interval> {
+    pub(crate) fn below_min_isr(&self, until: Time) -> Vec<Interval> {
         let (sizes, wanted) = (&self.isr_size, &self.min_insync_replicas);
         let mut times: Vec<Time> = sizes.iter().chain(wanted.iter()).map(|(t, _)| t).collect();
         order::sort(&mut times);

@@ -33,7 +33,7 @@ pub(super) struct Described {
 }
 
 impl Described {
-    pub fn source(&self) -> Source {
+    pub(crate) fn source(&self) -> Source {
         self.synonyms.first().map_or(Source::Default, |first| first.2)
     }
 }
@@ -74,7 +74,7 @@ impl Sources<'_> {
         }
     }
 
-    pub fn in_force(&self, name: &str) -> Option<String> {
+    pub(crate) fn in_force(&self, name: &str) -> Option<String> {
         OF_BROKER.into_iter().find_map(|source| self.value(name, source))
     }
 
@@ -87,7 +87,7 @@ impl Sources<'_> {
     }
 
     /// All settings of a topic that has these values of its own.
-    pub fn of_topic(&self, own: impl Fn(ConfigKey) -> Vec<i64>) -> Vec<Described> {
+    pub(crate) fn of_topic(&self, own: impl Fn(ConfigKey) -> Vec<i64>) -> Vec<Described> {
         let inherited = |name: &str| {
             let value = self.in_force(name)?;
             let unit = match name.rsplit('.').next() {
@@ -109,7 +109,7 @@ impl Sources<'_> {
         ConfigKey::of_topics().map(describe).collect()
     }
 
-    pub fn of_group(&self, group: ConfigResource) -> Vec<Described> {
+    pub(crate) fn of_group(&self, group: ConfigResource) -> Vec<Described> {
         let describe = |key: ConfigKey| {
             let name = key.name();
             let own = self.image.config(group, key).map(|it| (name, it.to_string(), Source::Group));
@@ -123,14 +123,14 @@ impl Sources<'_> {
     }
 
     /// All of Kafka's, and the rates of throttles that are set.
-    pub fn of_broker(&self) -> Vec<Described> {
+    pub(crate) fn of_broker(&self) -> Vec<Described> {
         let is_rate = |name: &&str| brokers::find(name).is_none() && self.in_force(name).is_some();
         let names = brokers::ALL.iter().map(|own| own.name).chain(dynamic_names().filter(is_rate));
         names.map(|name| self.describe(name, &OF_BROKER)).collect()
     }
 
     /// Only those that are set.
-    pub fn of_cluster(&self) -> Vec<Described> {
+    pub(crate) fn of_cluster(&self) -> Vec<Described> {
         let all = dynamic_names().map(|name| self.describe(name, &[Source::Cluster]));
         all.filter(|own| own.value.is_some()).collect()
     }

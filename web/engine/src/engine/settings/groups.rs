@@ -50,7 +50,12 @@ pub struct Listed {
 
 /// The settings that have these words; none if the script has errors. An empty script is taken for
 /// a plain cluster.
-pub fn settings(script: &Script, listed: &Listed, words: &str, lang: Lang) -> Vec<SettingGroup> {
+pub(crate) fn settings(
+    script: &Script,
+    listed: &Listed,
+    words: &str,
+    lang: Lang,
+) -> Vec<SettingGroup> {
     if script.is_blank() {
         return settings(&plain_cluster(), listed, words, lang);
     }

@@ -10,7 +10,10 @@ use highwater_scenario::edit::Owner;
 use highwater_scenario::keys::{self, Key, Levels};
 
 /// The keys in some texts that the script can set. Plain words such as "replicas" are prose.
-pub fn settings_in<'a>(script: &Script, texts: impl Iterator<Item = &'a str>) -> Vec<String> {
+pub(crate) fn settings_in<'a>(
+    script: &Script,
+    texts: impl Iterator<Item = &'a str>,
+) -> Vec<String> {
     let is_key = |c: char| c.is_ascii_alphanumeric() || c == '.';
     let mut found = Vec::new();
     for text in texts {
@@ -23,7 +26,7 @@ pub fn settings_in<'a>(script: &Script, texts: impl Iterator<Item = &'a str>) ->
 }
 
 /// A setting's control for each part of the cluster that has it.
-pub fn controls_of(script: &Script, key: &str, lang: Lang) -> Vec<(Owner, Setting)> {
+pub(crate) fn controls_of(script: &Script, key: &str, lang: Lang) -> Vec<(Owner, Setting)> {
     let Some(key) = keys::find(key) else { return Vec::new() };
     let control = |owner: Owner| {
         let setting =

@@ -36,7 +36,7 @@ impl Rows<'_> {
     }
 
     /// The numbers that are more than one key in the script.
-    pub fn counts(&self) -> Vec<Setting> {
+    pub(crate) fn counts(&self) -> Vec<Setting> {
         let (x, source, of) = (i18n::texts(self.lang), &self.source, self.name());
         let all: &[_] = match self.owner {
             Owner::Topic(_) => &[
@@ -69,7 +69,7 @@ impl Rows<'_> {
     }
 
     /// `None` if the script's release or this owner has no use for the key.
-    pub fn field(&self, key: &'static Key) -> Option<Setting> {
+    pub(crate) fn field(&self, key: &'static Key) -> Option<Setting> {
         let (x, source) = (i18n::texts(self.lang), &self.source);
         // The output of a member has no pace of its own.
         let is_output = source.written(self.owner, "input").is_some();

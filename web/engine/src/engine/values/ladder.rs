@@ -24,7 +24,7 @@ fn read(kind: Kind, word: &str) -> Option<Typed> {
 }
 
 /// Whether two words mean the same, as `9s` and `9000` can.
-pub fn is_same(kind: Kind, one: &str, other: &str) -> bool {
+pub(crate) fn is_same(kind: Kind, one: &str, other: &str) -> bool {
     one == other || read(kind, one).is_some_and(|one| Some(one) == read(kind, other))
 }
 
@@ -56,7 +56,7 @@ fn written(kind: Kind, number: u64, like: &str) -> Option<String> {
 }
 
 /// A few values around this one, to choose from.
-pub fn near(kind: Kind, word: &str) -> Vec<String> {
+pub(crate) fn near(kind: Kind, word: &str) -> Vec<String> {
     let Some(Ladder { values, now }) = Ladder::around(kind, word) else { return Vec::new() };
     let is_small = matches!(kind, Kind::Count { .. }) && word.len() == 1;
     let is_round = |it: &&String| {
@@ -72,7 +72,7 @@ pub fn near(kind: Kind, word: &str) -> Vec<String> {
 
 impl Ladder {
     /// Steps that grow with the value.
-    pub fn around(kind: Kind, word: &str) -> Option<Ladder> {
+    pub(crate) fn around(kind: Kind, word: &str) -> Option<Ladder> {
         let own = number(kind, word)?;
         let large = (0..16).flat_map(|power| ROUND.map(|it| it * 10_u64.pow(power)));
         let all = (0..10).chain(large).filter_map(|it| Some((it, written(kind, it, word)?)));
@@ -80,7 +80,7 @@ impl Ladder {
     }
 
     /// Even steps through a run that ends at `end`, for the time after the word `key`.
-    pub fn in_run(key: &str, word: &str, end: Time) -> Option<Ladder> {
+    pub(crate) fn in_run(key: &str, word: &str, end: Time) -> Option<Ladder> {
         let own = Duration::parse(word)?;
         let (mut step, last) = match key {
             "run" => (SECOND, (4 * end.0).max(60 * SECOND)),
@@ -105,11 +105,11 @@ impl Ladder {
         Ladder { values, now }
     }
 
-    pub fn step(&self, steps: i32) -> &str {
+    pub(crate) fn step(&self, steps: i32) -> &str {
         &self.values[self.now.saturating_add_signed(steps as isize).min(self.values.len() - 1)]
     }
 
-    pub fn near(&self, stride: i32) -> Vec<String> {
+    pub(crate) fn near(&self, stride: i32) -> Vec<String> {
         let mut all: Vec<_> = (-2..=2).map(|it| self.step(it * stride).to_owned()).collect();
         all.dedup();
         all

@@ -15,7 +15,7 @@ use highwater_sim::schedule::{Role, TopicSpec};
 const ROLES_MAX: usize = 6;
 
 /// For the value that begins at a place, in UTF-16 code units.
-pub fn value_menu(script: &Script, place: u32, lang: Lang) -> Option<ValueMenu> {
+pub(crate) fn value_menu(script: &Script, place: u32, lang: Lang) -> Option<ValueMenu> {
     let (value, x) = (Value::at(script, place)?, i18n::texts(lang));
     let (key, now, default) = (value.key, value.now(script), value.default(script));
     let choices = value.choices(script);

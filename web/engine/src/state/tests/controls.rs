@@ -123,7 +123,7 @@ fn every_action_of_the_language_is_in_a_menu() {
         reader.click(reader.menus().remove(0), &[], id);
     }
     all.extend(reader.0.text.lines().filter_map(|it| Some(it.strip_prefix("at 6s ")?.to_owned())));
-    let read = all.iter().filter_map(|it| engine::read_action(it));
+    let read = all.iter().filter_map(|it| engine::faults::read_action(it));
     let reached: BTreeSet<&str> = read.map(|(action, _)| form(&action)).collect();
     assert_eq!(Vec::from_iter(FORMS.iter().filter(|it| !reached.contains(*it))), [&""; 0]);
 }

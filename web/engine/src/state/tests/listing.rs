@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 /// Lists all values within a value by their names, but for empty ones and scripts. Of a picture it
 /// lists the texts.
-pub fn list(name: &str, value: Value, out: &mut Shown) {
+pub(crate) fn list(name: &str, value: Value, out: &mut Shown) {
     let within = |field: &str| format!("{name}{}{field}", if name.is_empty() { "" } else { "." });
     match value {
         Value::Null | Value::Bool(false) => {}
@@ -33,14 +33,14 @@ pub fn list(name: &str, value: Value, out: &mut Shown) {
     }
 }
 
-pub fn svg_texts(svg: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn svg_texts(svg: &str) -> impl Iterator<Item = &str> {
     let parts = svg.split('<').filter_map(|part| part.split_once('>'));
     let texts = parts.filter(|(tag, _)| !tag.starts_with("style")).map(|(_, text)| text.trim());
     texts.filter(|text| !text.is_empty())
 }
 
 /// The lines that are gone, and those that are new.
-pub fn lines_changed(old: &str, new: &str) -> Vec<String> {
+pub(crate) fn lines_changed(old: &str, new: &str) -> Vec<String> {
     let (old, new): (Vec<&str>, Vec<&str>) = (old.lines().collect(), new.lines().collect());
     let same = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
     let (old, new) = (&old[same..], &new[same..]);

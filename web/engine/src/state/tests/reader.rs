@@ -8,10 +8,10 @@ use crate::view::{MenuOf, MenuRow, Picks, Query, RowKind, View};
 use crate::wire::Opening;
 use highwater_protocol::{NodeId, Time};
 
-pub struct Reader(pub State);
+pub(crate) struct Reader(pub State);
 
 /// Each row with its depth, before the rows of its submenu.
-pub fn rows(state: &State, of: MenuOf, picks: Picks) -> Vec<(usize, MenuRow)> {
+pub(crate) fn rows(state: &State, of: MenuOf, picks: Picks) -> Vec<(usize, MenuRow)> {
     fn flat(depth: usize, rows: &[MenuRow], all: &mut Vec<(usize, MenuRow)>) {
         for row in rows {
             all.push((depth, row.clone()));
@@ -27,7 +27,7 @@ pub fn rows(state: &State, of: MenuOf, picks: Picks) -> Vec<(usize, MenuRow)> {
     all
 }
 
-pub fn messages(row: &MenuRow) -> Vec<Msg> {
+pub(crate) fn messages(row: &MenuRow) -> Vec<Msg> {
     match &row.kind {
         RowKind::Button(msg) => Vec::from_iter(msg.clone()),
         RowKind::Choice(all, _) => all.iter().filter_map(|(_, msg)| msg.clone()).collect(),
@@ -36,7 +36,7 @@ pub fn messages(row: &MenuRow) -> Vec<Msg> {
 }
 
 /// The actions that the rows add. Each must be valid without the guard's help.
-pub fn valid_actions(state: &State, rows: &[(usize, MenuRow)]) -> Vec<String> {
+pub(crate) fn valid_actions(state: &State, rows: &[(usize, MenuRow)]) -> Vec<String> {
     let each = rows.iter().flat_map(|(_, row)| messages(row)).filter_map(|msg| {
         let (Msg::Act(actions) | Msg::ActUntilOut(actions, _)) = msg else { return None };
         let script = actions.lines().fold(Script::read(&state.text), |script, action| {
@@ -49,13 +49,13 @@ pub fn valid_actions(state: &State, rows: &[(usize, MenuRow)]) -> Vec<String> {
 }
 
 /// The message of the first button with this id.
-pub fn button(rows: &[(usize, MenuRow)], id: &str) -> Msg {
+pub(crate) fn button(rows: &[(usize, MenuRow)], id: &str) -> Msg {
     let found = rows.iter().filter(|(_, row)| row.id == id).flat_map(|it| messages(&it.1)).next();
     found.unwrap_or_else(|| panic!("{id}: not in {:#?}", outline(rows, "")))
 }
 
 /// A line for each row: of the whole menu, or of its submenu with this id.
-pub fn outline(rows: &[(usize, MenuRow)], id: &str) -> Vec<String> {
+pub(crate) fn outline(rows: &[(usize, MenuRow)], id: &str) -> Vec<String> {
     let head = rows.iter().position(|(_, row)| !id.is_empty() && row.id == id);
     let (first, least) = head.map_or((0, 0), |place| (place + 1, rows[place].0 + 1));
     let own = rows[first..].iter().take_while(|(depth, _)| *depth >= least);
@@ -71,13 +71,13 @@ pub fn outline(rows: &[(usize, MenuRow)], id: &str) -> Vec<String> {
     own.filter(|(_, row)| !row.words.is_empty()).map(line).collect()
 }
 
-pub fn broker(id: u16) -> MenuOf {
+pub(crate) fn broker(id: u16) -> MenuOf {
     MenuOf::Node(Node::More(NodeId(id)))
 }
 
 impl Reader {
     /// Opens a script at so many seconds.
-    pub fn at(text: &str, seconds: u64) -> Reader {
+    pub(crate) fn at(text: &str, seconds: u64) -> Reader {
         let opening = Opening { saved: Some(text.to_owned()), ..Opening::default() };
         let mut reader = Reader(State::open(opening).0);
         reader.send(Msg::Open(None));
@@ -87,7 +87,7 @@ impl Reader {
     }
 
     /// Waits for the run, but not for its causes and advice.
-    pub fn send(&mut self, msg: Msg) {
+    pub(crate) fn send(&mut self, msg: Msg) {
         self.send_without(msg, &[Work::Examine]);
     }
 
@@ -99,17 +99,17 @@ impl Reader {
         }
     }
 
-    pub fn view(&self, query: Query) -> View {
+    pub(crate) fn view(&self, query: Query) -> View {
         self.0.answer(&query, &mut Memo::default()).unwrap_or_default()
     }
 
-    pub fn click(&mut self, of: MenuOf, picks: &[(&str, &str)], id: &str) {
+    pub(crate) fn click(&mut self, of: MenuOf, picks: &[(&str, &str)], id: &str) {
         let picks = picks.iter().map(|(id, words)| (id.to_string(), words.to_string()));
         self.send(button(&rows(&self.0, of, picks.collect()), id));
     }
 
     /// The menus that one click opens.
-    pub fn menus(&self) -> Vec<MenuOf> {
+    pub(crate) fn menus(&self) -> Vec<MenuOf> {
         let mut all = vec![MenuOf::Add(None)];
         if let View::Flow(cluster) = self.view(Query::Flow((920, 400))) {
             all.extend(cluster.targets.iter().map(|it| MenuOf::Node(it.node)));

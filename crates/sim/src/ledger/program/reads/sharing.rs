@@ -50,14 +50,14 @@ impl Partition {
 
 impl Reads {
     /// How many records were fetched only after their group had committed past them.
-    pub fn fetched_after_commit(&self) -> u64 {
+    pub(crate) fn fetched_after_commit(&self) -> u64 {
         let readers = self.partitions.values().flat_map(|own| own.readers.values());
         readers.map(|reader| reader.sharing.late.len()).sum()
     }
 
     /// The partitions in which a group has commits, and two consumers with one of its client ids
     /// fetched the same records.
-    pub fn read_under_one_id(&self) -> Vec<PartitionId> {
+    pub(crate) fn read_under_one_id(&self) -> Vec<PartitionId> {
         let is_doubtful = |own: &Partition| {
             let committers = own.groups.iter().filter(|(_, progress)| progress.committed > 0);
             let clients = committers.flat_map(|(id, _)| &self.groups[id].clients);
