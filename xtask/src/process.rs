@@ -24,15 +24,6 @@ pub(crate) fn find(names: &[&str]) -> Option<PathBuf> {
     paths.find(|path| path.is_file())
 }
 
-/// Puts `nice` before a command.
-pub(crate) fn lower_priority(command: &mut Command) {
-    let mut nice = Command::new("nice");
-    nice.args(["-n", "5"]).arg(command.get_program()).args(command.get_args());
-    nice.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
-    nice.current_dir(command.get_current_dir().unwrap_or(".".as_ref()));
-    *command = nice;
-}
-
 fn spawn(command: &mut Command) -> Result<Child> {
     command.stdin(Stdio::null());
     command.spawn().with_context(|| format!("cannot start `{}`", shown(command)))

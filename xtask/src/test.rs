@@ -58,11 +58,14 @@ const SLOW_TESTS: &[&str] = &[
 const WAITING_TESTS: &[&str] = &["services::", "cluster::"];
 const WAITING_AT_ONCE: &str = "4";
 
+/// Cargo's arguments for the native tests. Those of the test programs follow.
+const TEST: [&str; 3] = ["test", "--no-fail-fast", "--"];
+
+/// The page for development stays out of dist/.
+const JOURNEYS_FOLDER: &str = "target/journeys";
+
 /// Scales the number of random cases. `.ci/run` sets it to 100.
 const CASES_PERCENT: &str = "HIGHWATER_CASES_PERCENT";
-
-/// The test that `extended` runs again, with more schedules.
-const SCHEDULES_TEST: &str = "guarantees::guarantees_hold";
 
 /// Runs the README's tests, or one part; `filter` chooses tests by name. False if a test failed.
 ///
@@ -89,7 +92,7 @@ fn run_steps(context: &Context, steps: Vec<Step>, filter: Option<&str>) -> Resul
     let mut tally = Tally::default();
     let workshop = tally.prepare(|| setup::run(context, &needs))?;
     let mut runner = Runner { context, workshop: &workshop, filter, tally, has_page: false };
-    runner.take_all(&steps)?;
+    steps.into_iter().try_for_each(|step| runner.take(step))?;
     runner.tally.close()
 }
 
@@ -103,20 +106,16 @@ struct Runner<'a> {
 }
 
 impl Runner<'_> {
-    fn take_all(&mut self, steps: &[Step]) -> Result<()> {
-        steps.iter().try_for_each(|step| self.take(*step))
-    }
-
     /// The steps that wait go on in real time, so the others yield the processors to them.
     fn overlap(&mut self, waiting: &[Step], working: &[Step]) -> Result<()> {
         // Elsewhere, each call of Cargo may replace the tool while a test starts it.
         if !cfg!(target_os = "linux") {
-            return self.take_all(&[working, waiting].concat());
+            return working.iter().chain(waiting).try_for_each(|step| self.take(*step));
         }
         let mut other = Runner { tally: Tally::yielding(), ..*self };
         thread::scope(|scope| {
-            let work = scope.spawn(|| other.take_all(working));
-            self.take_all(waiting)?;
+            let work = scope.spawn(|| working.iter().try_for_each(|step| other.take(*step)));
+            waiting.iter().try_for_each(|step| self.take(*step))?;
             work.join().expect("no step panics")
         })?;
         self.has_page = other.has_page;
@@ -126,86 +125,73 @@ impl Runner<'_> {
 
     fn take(&mut self, step: Step) -> Result<()> {
         let Runner { context, workshop, filter, ref mut tally, .. } = *self;
-        if filter.is_some() && step.is_left_out_by_filter() {
-            return Ok(());
-        }
         let mut cargo = native_cargo(context);
         match step {
-            Step::Format => {
-                tally.command("format", cargo.args(["fmt", "--all", "--check"])).map(drop)
-            }
-            Step::Clippy => {
-                cargo.args(["clippy", "--all-targets", "--", "-D", "warnings"]);
-                tally.command("clippy", &mut cargo).map(drop)
-            }
-            Step::BrowserLints => browser_lints(workshop, tally),
+            // These have no tests to choose from by name, or another step finds them.
+            Step::ManySchedules | Step::WaitingTests | Step::OneClient | Step::Sizes
+                if filter.is_some() => {}
+            Step::Format => _ = tally.command("format", cargo.args(["fmt", "--all", "--check"]))?,
+            Step::Lints => lints(context, workshop, tally)?,
             Step::Native { waiting, working } => {
-                if tally.command("native build", cargo.args(["test", "--no-run"]))? {
-                    return self.overlap(waiting, working);
+                match tally.command("native build", cargo.args(["test", "--no-run"]))? {
+                    true => self.overlap(waiting, working)?,
+                    false => tally.not_run("native tests"),
                 }
-                tally.not_run("native tests");
-                Ok(())
             }
             Step::QuickTests => {
                 cargo.env(CASES_PERCENT, env::var_os(CASES_PERCENT).unwrap_or("10".into()));
-                let skipped = [SLOW_TESTS, WAITING_TESTS].concat();
-                tally.tests("native tests", native_tests(&mut cargo, filter, &skipped))
+                native_tests(&mut cargo, filter, &[SLOW_TESTS, WAITING_TESTS].concat(), tally)?;
             }
-            Step::AllTests => {
-                tally.tests("native tests", native_tests(&mut cargo, filter, WAITING_TESTS))
-            }
-            Step::SlowTests => {
-                tally.tests("slow tests", native_tests(&mut cargo, None, &[]).args(SLOW_TESTS))
-            }
-            Step::WaitingTests if cfg!(windows) => Ok(()),
+            Step::AllTests => native_tests(&mut cargo, filter, WAITING_TESTS, tally)?,
+            Step::SlowTests => tally.tests("slow tests", cargo.args(TEST).args(SLOW_TESTS))?,
+            Step::WaitingTests if cfg!(windows) => {}
             Step::WaitingTests => {
-                native_tests(&mut cargo, None, &[]).args(["--test-threads", WAITING_AT_ONCE]);
-                tally.tests("tests in real time", cargo.args(WAITING_TESTS))
+                cargo.args(TEST).args(["--test-threads", WAITING_AT_ONCE]);
+                tally.tests("tests in real time", cargo.args(WAITING_TESTS))?;
             }
             Step::ManySchedules => {
-                cargo.env("SCHEDULES", "10000").args(["test", "--quiet", "--tests"]);
-                tally.tests("random schedules", cargo.arg(SCHEDULES_TEST))
+                cargo.env("SCHEDULES", "10000").args(["test", "--quiet"]);
+                tally.tests("random schedules", cargo.arg("guarantees::guarantees_hold"))?;
             }
-            Step::OneClient => on_request::real_clients(context, workshop, Some("kafkajs"), tally),
-            Step::AllClients => on_request::real_clients(context, workshop, filter, tally),
-            Step::Package => javascript_package(workshop, tally),
+            Step::OneClient => on_request::real_clients(context, workshop, Some("kafkajs"), tally)?,
+            Step::AllClients => on_request::real_clients(context, workshop, filter, tally)?,
+            Step::Package => javascript_package(workshop, tally)?,
             Step::WasmTests => {
                 let mut test = workshop.cargo_for_wasm("test", QUICK_PROFILE);
-                tally.tests("wasm tests in Chromium", test.args(["--test", "api"]))
+                tally.tests("wasm tests in Chromium", test.args(["--test", "api"]))?;
             }
             Step::Page(build) => {
                 self.has_page = build_page(build, workshop, tally)?
                     && (build == Build::Development || tool(context, tally)?);
-                Ok(())
             }
             Step::Journeys | Step::Sizes | Step::EndToEnd(_) if !self.has_page => {
                 tally.not_run("checks of the page");
-                Ok(())
             }
-            Step::Journeys => journeys(workshop, tally),
-            Step::Sizes => tally.command("sizes", &mut size::check(context)).map(drop),
-            Step::EndToEnd(flags) => end_to_end(workshop, flags, filter, tally),
+            Step::Journeys => {
+                let mut node = workshop.command("node");
+                node.args(["e2e/run.mjs", "--site", JOURNEYS_FOLDER, "--list", "e2e/journeys.txt"]);
+                tally.tests("main journeys", &mut node)?;
+            }
+            Step::Sizes => _ = tally.command("sizes", &mut size::check(context))?,
+            Step::EndToEnd(flags) => end_to_end(workshop, flags, filter, tally)?,
             Step::Recorder => {
-                let mut check = workshop.command("sh");
-                tally
-                    .command("recorder", check.arg("crates/conformance/recorder/check.sh"))
-                    .map(drop)
+                let check = "crates/conformance/recorder/check.sh";
+                tally.command("recorder", workshop.command("sh").arg(check))?;
             }
         }
+        Ok(())
     }
 }
 
 /// A filter also finds tests that are otherwise skipped. Tidiness is a test: xtask/tests/tidy.rs.
-fn native_tests<'a>(
-    cargo: &'a mut Command,
+fn native_tests(
+    cargo: &mut Command,
     filter: Option<&str>,
     skipped: &[&str],
-) -> &'a mut Command {
-    cargo.args(["test", "--no-fail-fast", "--"]);
-    match filter {
-        Some(filter) => cargo.arg(filter),
-        None => cargo.args(skipped.iter().flat_map(|name| ["--skip", name])),
-    }
+    tally: &mut Tally,
+) -> Result<()> {
+    let skipped = skipped.iter().filter(|_| filter.is_none()).flat_map(|name| ["--skip", name]);
+    tally.tests("native tests", cargo.args(TEST).args(filter).args(skipped))
 }
 
 /// Cargo for the default members. Naming a package or a target would change the features of the
@@ -225,16 +211,9 @@ fn native_cargo(context: &Context) -> Command {
     cargo
 }
 
-/// The page for development stays out of dist/.
-const JOURNEYS_FOLDER: &str = "target/journeys";
-
-fn journeys(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
-    let mut node = workshop.command("node");
-    node.args(["e2e/run.mjs", "--site", JOURNEYS_FOLDER, "--list", "e2e/journeys.txt"]);
-    tally.tests("main journeys", &mut node)
-}
-
-fn browser_lints(workshop: &Workshop, tally: &mut Tally) -> Result<()> {
+fn lints(context: &Context, workshop: &Workshop, tally: &mut Tally) -> Result<()> {
+    let mut clippy = native_cargo(context);
+    tally.command("clippy", clippy.args(["clippy", "--all-targets", "--", "-D", "warnings"]))?;
     for (name, script) in [("eslint", "eslint/bin/eslint.js"), ("tsc", "typescript/bin/tsc")] {
         tally.command(name, workshop.command("node").arg(format!("node_modules/{script}")))?;
     }

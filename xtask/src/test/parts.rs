@@ -52,9 +52,8 @@ pub enum Part {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Step {
     Format,
-    Clippy,
-    /// ESLint, `tsc`, and Clippy for wasm.
-    BrowserLints,
+    /// Clippy, ESLint, `tsc`, and Clippy for wasm.
+    Lints,
     /// Builds the native tests. Then it takes the steps that wait beside those that compute.
     Native {
         waiting: &'static [Step],
@@ -98,17 +97,12 @@ impl Step {
                 waiting.iter().chain(working).flat_map(|step| step.needs()).collect()
             }
             QuickTests | AllTests | SlowTests | WaitingTests | ManySchedules => vec![],
-            Format | Clippy | Sizes | Recorder => vec![],
+            Format | Sizes | Recorder => vec![],
             // KafkaJS comes with the npm packages.
-            BrowserLints | OneClient | AllClients => vec![Need::Wasm],
+            Lints | OneClient | AllClients => vec![Need::Wasm],
             Package | Journeys | Page(_) | EndToEnd(_) => vec![Need::Wasm, Need::Browser],
             WasmTests => vec![Need::Wasm, Need::Browser, Need::TestRunner],
         }
-    }
-
-    /// Whether a filter leaves the step out: it has no tests to choose from, or another finds them.
-    pub(super) fn is_left_out_by_filter(self) -> bool {
-        matches!(self, Step::ManySchedules | Step::WaitingTests | Step::OneClient | Step::Sizes)
     }
 }
 
@@ -124,7 +118,7 @@ pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
         Part::Quick => vec![Format, Native { waiting: &[WaitingTests], working: &[QuickTests] }],
         Part::Slow => vec![SlowTests],
         Part::Extended => vec![ManySchedules, Page(Build::Quick), EndToEnd(&["--long"]), Recorder],
-        Part::Lints => vec![Format, Clippy, BrowserLints],
+        Part::Lints => vec![Format, Lints],
         Part::Native => vec![Native { waiting, working: &[AllTests] }],
         Part::Wasm => vec![Package, WasmTests],
         Part::E2e => vec![Page(Build::Quick), Sizes, EndToEnd(&[])],
@@ -133,13 +127,7 @@ pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
         Part::Clients => vec![AllClients],
         Part::Journeys => vec![Page(Build::Development), Journeys],
         Part::Release => vec![Page(Build::Release), EndToEnd(&[])],
-        Part::Firefox
-        | Part::Webkit
-        | Part::Trunk
-        | Part::Site
-        | Part::Tools
-        | Part::Machines
-        | Part::Compose => Vec::new(),
+        _ => Vec::new(),
     }
 }
 
@@ -147,15 +135,11 @@ pub(super) fn steps(part: Option<Part>) -> Vec<Step> {
 mod tests {
     #[test]
     fn github_runs_every_part_of_ci() {
-        let (_, rest) = include_str!("../../../.github/workflows/test.yml")
-            .split_once("part: [")
-            .expect("a matrix of parts");
-        let (jobs, _) = rest.split_once(']').expect("the matrix ends");
-        let jobs = Vec::from_iter(jobs.split(", ").map(|job| job.trim_matches('"')));
+        let workflow = include_str!("../../../.github/workflows/test.yml").replace('"', "");
         let calls = include_str!("../../../.ci/run").lines();
         let calls = calls.filter_map(|line| line.strip_prefix("cargo xtask test"));
         let parts = Vec::from_iter(calls.filter_map(|call| Some(call.split_once("||")?.0.trim())));
         assert_eq!(parts.first(), Some(&""), "the README's command comes first");
-        assert!(jobs.starts_with(&parts), "{jobs:?} lacks one of {parts:?}");
+        assert!(workflow.contains(&format!("part: [{},", parts.join(", "))), "{parts:?}");
     }
 }

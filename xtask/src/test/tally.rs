@@ -84,17 +84,13 @@ impl Tally {
 
     /// Runs a command that is itself the check. Returns whether it is good.
     pub(crate) fn command(&mut self, name: &'static str, command: &mut Command) -> Result<bool> {
-        if self.is_yielding {
-            process::lower_priority(command);
-        }
+        self.set_priority(command);
         self.check(name, || Ok(process::status(command)?.success()))
     }
 
     /// Runs a command that runs tests and says how many passed and failed.
     pub(crate) fn tests(&mut self, name: &'static str, command: &mut Command) -> Result<()> {
-        if self.is_yielding {
-            process::lower_priority(command);
-        }
+        self.set_priority(command);
         println!("[test] {name}");
         let start = Instant::now();
         let mut counts = Counts::default();
@@ -124,6 +120,17 @@ impl Tally {
     pub(crate) fn not_run(&mut self, name: &'static str) {
         println!("[test] {name}: NOT RUN");
         self.note(name, Counts::of_check(false), Instant::now());
+    }
+
+    /// Puts `nice` before the command, if it is to yield.
+    fn set_priority(&self, command: &mut Command) {
+        if self.is_yielding {
+            let mut nice = Command::new("nice");
+            nice.args(["-n", "5"]).arg(command.get_program()).args(command.get_args());
+            nice.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
+            nice.current_dir(command.get_current_dir().unwrap_or(".".as_ref()));
+            *command = nice;
+        }
     }
 
     fn note(&mut self, name: &'static str, counts: Counts, start: Instant) {
