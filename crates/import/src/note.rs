@@ -14,7 +14,6 @@ pub struct Note {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 #[rustfmt::skip]
 pub enum Problem {
     // Files of which nothing is read

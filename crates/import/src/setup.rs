@@ -45,7 +45,6 @@ pub struct File {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Format {
     Properties,
     /// The settings that a Java client or a broker logs at its start.
@@ -81,7 +80,6 @@ pub struct Home {
 
 /// How a file writes a server's settings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Notation {
     Properties,
     /// As variables whose names start with this.

@@ -155,7 +155,6 @@ pub struct NodeReport {
 /// What `highwater incident --json` prints: the report, and the fields that came after it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "IncidentReport"))]
-#[non_exhaustive]
 pub struct Account {
     #[serde(flatten)]
     pub report: IncidentReport,

@@ -25,7 +25,6 @@ use crate::types::NodeId;
 /// works on one request of a connection at a time (R2.1), so they do not hold each other up.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[repr(u16)]
-#[allow(clippy::manual_non_exhaustive)] // `sim` makes the hidden variant
 pub enum Channel {
     /// Producer or consumer to a broker; also a client's metadata requests.
     Client,

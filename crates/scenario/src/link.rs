@@ -51,7 +51,6 @@ pub struct Link {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum LinkError {
     /// There is nothing in it.
     Empty,

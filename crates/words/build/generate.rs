@@ -7,8 +7,10 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
 
 /// Tables whose texts can also be looked up by name at run time.
-const BY_NAME: [&str; 8] =
-    ["awaited", "error", "goal", "guarantee", "harm", "life", "wait", "word"];
+const BY_NAME: [&str; 4] = ["error", "guarantee", "harm", "word"];
+
+/// Tables whose raw templates `by_kind.rs` looks up by name.
+const BY_KIND: [&str; 3] = ["awaited", "life", "wait"];
 
 /// Tables that also get an enum with one variant per text.
 const AS_ENUM: [&str; 3] = ["group", "thing", "wanted"];
@@ -25,7 +27,11 @@ pub(crate) fn code(tables: &Tables) -> String {
         out += &constructor(prefix, table, count);
         out += &methods(prefix, table);
         if BY_NAME.contains(&prefix.as_str()) {
-            out += &by_name(prefix, table);
+            let plain = table.iter().filter(|(_, text)| text.variables.is_empty());
+            out += &by_name(prefix, "pub fn get", plain.map(|(field, _)| field));
+        }
+        if BY_KIND.contains(&prefix.as_str()) {
+            out += &by_name(prefix, "pub(crate) fn template", table.keys());
         }
         if AS_ENUM.contains(&prefix.as_str()) {
             out += &as_enum(prefix, table);
@@ -41,15 +47,13 @@ pub(crate) fn code(tables: &Tables) -> String {
     )
 }
 
-/// A table's struct. The field of a text with variables is deprecated in favour of its method.
+/// A table's struct. The field of a text with variables is private: it has a method.
 fn structure(prefix: &str, table: &Table) -> String {
     let mut fields = String::new();
     for (field, text) in table {
         fields += &doc(text);
-        if !text.variables.is_empty() {
-            let _ = writeln!(fields, "#[deprecated(note = \"call the method `{field}`\")]");
-        }
-        let _ = writeln!(fields, "pub {field}: &'static str,");
+        let visibility = if text.variables.is_empty() { "pub " } else { "" };
+        let _ = writeln!(fields, "{visibility}{field}: &'static str,");
     }
     let name = type_name(prefix);
     format!("{}{DERIVED}\npub struct {name} {{\n{fields}}}\n\n", table_doc(prefix))
@@ -104,37 +108,14 @@ fn methods(prefix: &str, table: &Table) -> String {
     format!("impl {} {{\n{methods}}}\n\n", type_name(prefix))
 }
 
-/// The methods that look a text up by name. If the table has variables, `get` may return a raw
-/// template, so `get_plain` replaces it.
-fn by_name(prefix: &str, table: &Table) -> String {
-    let lookup = |method: &str, is_included: fn(&Text) -> bool| {
-        let fields = table.iter().filter(|(_, text)| is_included(text)).map(|(field, _)| field);
-        let arms: String = fields.map(|field| format!("{field:?} => self.{field},\n")).collect();
-        format!(
-            "pub fn {method}(&self, name: &str) -> Option<&'static str> {{\n\
-             Some(match name {{\n{arms}_ => return None,\n}})\n}}\n"
-        )
-    };
-    let mut methods = format!("/// The text with this name.\n{}", deprecation(table));
-    methods += &lookup("get", |_| true);
-    if has_variables(table) && table.values().any(|text| text.variables.is_empty()) {
-        methods += "/// The text with this name, unless it has variables.\n";
-        methods += &lookup("get_plain", |text| text.variables.is_empty());
-    }
-    format!("impl {} {{\n{methods}}}\n\n", type_name(prefix))
-}
-
-fn has_variables(table: &Table) -> bool {
-    table.values().any(|text| !text.variables.is_empty())
-}
-
-/// The attribute for a method that can return any text of `table`.
-fn deprecation(table: &Table) -> &'static str {
-    if has_variables(table) {
-        "#[deprecated(note = \"it may return a raw template\")]\n"
-    } else {
-        ""
-    }
+/// A method that looks one of `fields` up by name. `head` has its visibility and its name.
+fn by_name<'a>(prefix: &str, head: &str, fields: impl Iterator<Item = &'a String>) -> String {
+    let arms: String = fields.map(|field| format!("{field:?} => self.{field},\n")).collect();
+    format!(
+        "impl {} {{\n{head}(&self, name: &str) -> Option<&'static str> {{\n\
+         Some(match name {{\n{arms}_ => return None,\n}})\n}}\n}}\n\n",
+        type_name(prefix),
+    )
 }
 
 /// An enum with one variant per text, and the method that returns a variant's text.
@@ -149,8 +130,7 @@ fn as_enum(prefix: &str, table: &Table) -> String {
     format!(
         "/// One of the texts `{prefix}-...`.\n#[derive(Clone, Copy, PartialEq, Eq, Debug)]\n\
          pub enum {name} {{\n{variants}}}\n\nimpl {struct_name} {{\n\
-         {}pub fn get(&self, text: {name}) -> &'static str {{\nmatch text {{\n{arms}}}\n}}\n}}\n\n",
-        deprecation(table),
+         pub fn get(&self, text: {name}) -> &'static str {{\nmatch text {{\n{arms}}}\n}}\n}}\n\n",
     )
 }
 

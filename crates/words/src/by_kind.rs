@@ -1,5 +1,4 @@
 //! Texts that are chosen by the name of a kind. All texts of such a table have the same variables.
-#![expect(deprecated, reason = "these wrap the raw templates")]
 
 use crate::fill::fill;
 use crate::{Lang, Wordings};
@@ -9,21 +8,21 @@ pub(crate) type Values<'a> = [&'a str; 5];
 
 /// A wait as a sentence of a story.
 pub fn wait(lang: Lang, kind: &str, values: Values<'_>) -> String {
-    fill(crate::wait(lang).get(kind).unwrap_or_default(), &values)
+    fill(crate::wait(lang).template(kind).unwrap_or_default(), &values)
 }
 
 /// Whether the picture has a note for a wait. It shows the others in another way.
 pub fn has_note(lang: Lang, kind: &str) -> bool {
-    crate::awaited(lang).get(kind).is_some()
+    crate::awaited(lang).template(kind).is_some()
 }
 
 /// A wait as a note in the picture.
 pub fn note(lang: Lang, kind: &str, values: Values<'_>) -> Wordings {
-    let template = |name: &str| crate::awaited(lang).get(name).unwrap_or_default();
+    let template = |name: &str| crate::awaited(lang).template(name).unwrap_or_default();
     Wordings::filled(template(kind), template(&format!("{kind}_shorter")), &values)
 }
 
 /// A stage in the life of records.
 pub fn stage(lang: Lang, kind: &str, values: Values<'_>) -> String {
-    fill(crate::life(lang).get(kind).unwrap_or_default(), &values)
+    fill(crate::life(lang).template(kind).unwrap_or_default(), &values)
 }

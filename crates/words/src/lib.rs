@@ -25,7 +25,6 @@ pub use wordings::Wordings;
 
 use std::sync::OnceLock;
 
-#[expect(deprecated, reason = "the methods wrap the raw templates")]
 #[allow(clippy::too_many_lines, clippy::too_many_arguments, clippy::wrong_self_convention)]
 mod generated {
     use super::fill::fill;

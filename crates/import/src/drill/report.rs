@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 /// What single failures do to a setup.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillReport {
     /// The version of this format: 1.
     pub format: u32,
@@ -63,7 +62,6 @@ pub enum DrillResult {
 /// Something that keeps a drill from passing, without its line.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillDoubt {
     /// The name of its setup; empty for a file that is in none.
     pub setup: String,
@@ -76,7 +74,6 @@ pub struct DrillDoubt {
 /// A cluster with its clients, or clients without a cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillSetup {
     /// The files that tell it from the others, with its profile or cluster.
     pub name: String,
@@ -138,7 +135,6 @@ impl DrillReport {
 /// Something that stops beyond the failover, or can lose acknowledged records.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillFinding {
     /// The name of its setup.
     pub setup: String,
@@ -167,7 +163,6 @@ pub struct DrillFinding {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum DrillCause {
     WeakAcks,
     UncleanElection,
@@ -218,7 +213,6 @@ pub struct DrillTopic {
 /// A change to the user's files, or a step to take.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillChange {
     /// What to do, and where.
     pub message: String,
@@ -242,7 +236,6 @@ pub struct DrillChange {
 /// The state now, the state after a reassignment, or one failure.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillTrial {
     /// The name of its setup.
     pub setup: String,
@@ -266,7 +259,6 @@ pub struct DrillTrial {
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillRestart {
     /// The ids of brokers that may restart together, group by group.
     pub together: Vec<Vec<u32>>,
@@ -278,7 +270,6 @@ pub struct DrillRestart {
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct DrillRemark {
     /// The setting, and what it can lead to.
     pub message: String,

@@ -9,7 +9,6 @@ use serde::Serialize;
 /// Warnings or errors that differ only in their values.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct NoticeReport {
     /// `error`, `warning`, or `info` for an error that was logged below those levels.
     pub level: String,
@@ -40,7 +39,6 @@ pub struct NoticeReport {
 /// One warning or error of a group.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[non_exhaustive]
 pub struct QuoteReport {
     /// Its message. A long one lacks its middle.
     pub text: String,

@@ -11,7 +11,7 @@ pub struct Hint(pub(crate) &'static str);
 
 impl Hint {
     fn text(self, kind: &str, texts: &Texts) -> Option<&'static str> {
-        texts.word.get_plain(&format!("{kind}_{}", self.0))
+        texts.word.get(&format!("{kind}_{}", self.0))
     }
 
     /// `words` are those that ask for it.

@@ -54,13 +54,13 @@ pub fn explain(word: &str, script: &Script, lang: Lang) -> Option<Hover> {
 /// What a statement or an action does, by its first word.
 pub(super) fn describe(word: &str, lang: Lang) -> Option<&'static str> {
     STATEMENT_WORDS.iter().chain(ACTION_WORDS).find(|known| **known == word)?;
-    texts(lang).word.get_plain(&word.replace('-', "_"))
+    texts(lang).word.get(&word.replace('-', "_"))
 }
 
 /// The help for a word that the editor offers, from the text `word-KIND-NAME`.
 pub(super) fn help_of(kind: &str, name: &str, lang: Lang) -> &'static str {
     let name = name.replace("<->", "both").replace("->", "one_way").replace(['-', ' '], "_");
-    texts(lang).word.get_plain(&format!("{kind}_{name}")).unwrap_or_default()
+    texts(lang).word.get(&format!("{kind}_{name}")).unwrap_or_default()
 }
 
 fn of_word(word: &str, range: Range<usize>, lang: Lang) -> Option<Hover> {
