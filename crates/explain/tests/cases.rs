@@ -175,7 +175,16 @@ fn answer(run: &Run, question: &str) -> Vec<String> {
             let (why, sentences) = (Why::new(run), Sentences::new(run, lang));
             let subjects = why.subjects().iter().filter(|subject| kind(&subject.what) == wanted);
             let subjects = subjects.filter(|subject| !why.is_grouped_with_earlier(subject));
-            let lines = |subject| sentences.diagnosed(&why, &why.group(subject)).join("\n  ");
+            let lines = |subject| {
+                let group = why.group(subject);
+                let mut lines = sentences.diagnosed(&why, &group);
+                // A harm falls back on its gist if the diagnosis has no reason for it.
+                let gist = sentences.gist(&group.explanation);
+                if lines[1] != gist {
+                    lines.insert(2, format!("gist: {gist}"));
+                }
+                lines.join("\n  ")
+            };
             subjects.map(lines).collect()
         }
     }

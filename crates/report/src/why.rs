@@ -12,7 +12,7 @@ use crate::FORMAT;
 use crate::words::Language;
 use highwater_explain::message::Sentences;
 use highwater_explain::message::why::value;
-use highwater_explain::why::{Explanation, Reason, Setting, Subject, Why};
+use highwater_explain::why::{Reason, Setting, Subject, Why};
 use highwater_protocol::Time;
 use highwater_scenario::Lang;
 use serde::Serialize;
@@ -109,11 +109,7 @@ impl WhyReport {
     pub fn new(why: &Why<'_>, subjects: &[&Subject], lang: Lang) -> WhyReport {
         let run = why.run();
         let sentences = Sentences::new(run, lang);
-        let report = |subject: &&Subject| {
-            let explanation = why.explain(subject);
-            let reason = sentences.main_reason(why, &explanation);
-            ExplanationReport { reason, ..ExplanationReport::new(&explanation, &sentences) }
-        };
+        let report = |subject: &&Subject| ExplanationReport::new(why, subject, &sentences);
         WhyReport {
             format: FORMAT,
             version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -128,7 +124,8 @@ impl WhyReport {
 
 impl ExplanationReport {
     /// An explanation in words.
-    fn new(explanation: &Explanation, sentences: &Sentences) -> ExplanationReport {
+    fn new(why: &Why<'_>, subject: &Subject, sentences: &Sentences) -> ExplanationReport {
+        let explanation = &why.explain(subject);
         let Subject { time, until, fact, partition, what } = &explanation.subject;
         let partition = partition.map(|partition| sentences.names().partition(partition));
         let links = explanation.references().into_iter();
@@ -144,7 +141,7 @@ impl ExplanationReport {
             fact: fact.map(|fact| fact.0),
             kind: kind::of(what),
             text: sentences.subject(&explanation.subject),
-            reason: sentences.gist(explanation),
+            reason: sentences.main_reason(why, explanation),
             reasons: explanation.reasons.iter().map(|r| ReasonReport::new(r, sentences)).collect(),
             settings: explanation.settings().iter().map(setting).collect(),
             rules: explanation.rules().into_iter().map(str::to_owned).collect(),
