@@ -63,6 +63,7 @@ impl<T> Slab<T> {
         Option::as_ref(&self.items[slot as usize]).expect("the slot is in use")
     }
 
+    #[expect(clippy::len_without_is_empty, reason = "nothing asks that")]
     pub fn len(&self) -> usize {
         self.items.len() - self.free.len()
     }

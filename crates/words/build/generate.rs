@@ -136,7 +136,7 @@ fn as_enum(prefix: &str, table: &Table) -> String {
 
 /// The English template as a doc attribute.
 fn doc(text: &Text) -> String {
-    format!("#[doc = {:?}]\n", text.templates[0])
+    format!("#[doc = {:?}]\n", format!("“{}”", text.templates[0]))
 }
 
 fn table_doc(prefix: &str) -> String {

@@ -120,7 +120,6 @@ impl Sentences {
     }
 
     /// The effect of the faults; empty if the faults alone explain it.
-    #[expect(clippy::too_many_lines, reason = "a flat match over all points")]
     fn point(&self, gist: &Gist, subject: &Subject) -> String {
         use Point::*;
         let (t, records) = (self.gists(), &records(subject));

@@ -100,7 +100,6 @@ impl Sentences {
         self.names().library(member).map_or(name.clone(), |it| self.account().client(&name, it))
     }
 
-    #[expect(clippy::too_many_lines, reason = "a flat match over all reasons")]
     pub(super) fn in_group(&self, because: InGroup, reason: &Reason) -> String {
         use InGroup::*;
         let (t, say) = (self.account(), |value: &dyn Say| value.say(self.names()));

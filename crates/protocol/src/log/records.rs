@@ -80,7 +80,7 @@ impl Records {
         self.runs.len()
     }
 
-    fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.start == self.end
     }
 

@@ -232,7 +232,6 @@ impl Witness<'_> {
         })
     }
 
-    #[expect(clippy::too_many_lines, reason = "a flat match over all reasons")]
     fn in_group(&self, because: InGroup, at: Time) -> Option<bool> {
         use InGroup::*;
         let (run, history, id) = (self.run, self.run.history(), self.subject.partition);
