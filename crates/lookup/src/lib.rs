@@ -18,13 +18,9 @@ mod unknown;
 mod vocabulary;
 mod words;
 
-pub use answer::{Answer, Check, Entry, Example, Headings, lookup};
-#[doc(hidden)]
-pub use answer::{Reply, ask};
-#[doc(hidden)]
+pub use answer::{Answer, Check, Entry, Example, Headings, Reply, ask, lookup};
 pub use chinese::language;
 pub use entry::{Client, Demonstration, Error, Retry, Written};
-#[doc(hidden)]
 pub use exception::exception;
 pub use highwater_words::Lang;
 
