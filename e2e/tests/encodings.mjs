@@ -1,8 +1,8 @@
-// "Open a file" reads a script as the tool does, although the browser decodes it.
+// The page reads the encodings of a script as the tool does.
 import assert from "node:assert/strict";
 import { ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, open, script } from "../page.mjs";
+import { bring, editor, open, script } from "../page.mjs";
 
 const SCRIPT = "# 订单\ntopic sales replicas=[1,2,3]\nrun 5s\n";
 
@@ -30,13 +30,20 @@ test("a script opens in UTF-8, and in UTF-16 with its mark", async ({ page, url 
   await page.getByText("is a character too").first().waitFor();
 });
 
-test("a script that can't be decoded gets its cause, and replaces nothing", async ({ page, url }) => {
-  await open(page, url);
-  await editor(page);
-  const before = await script(page);
-  await choose(page, "gbk.hw", Buffer.from("run 5s\n# \xb6\xa9\xb5\xa5\n", "latin1"));
-  await page.getByText("line 2 is not UTF-8").first().waitFor();
-  await choose(page, "unmarked.hw", Buffer.from(SCRIPT, "utf16le"));
-  await page.getByText("UTF-16 without a byte order mark").first().waitFor();
-  assert.equal(await script(page), before);
-});
+const drop = (page, name, buffer) => bring(page, ui.editor, { [name]: [...buffer] });
+
+for (const [way, give] of Object.entries({ chosen: choose, dropped: drop })) {
+  test(`a ${way} script that can't be decoded gets its cause, and replaces nothing`, async ({ page, url }) => {
+    for (const [buffer, cause] of [
+      [Buffer.from("run 5s\n# \xb6\xa9\xb5\xa5\n", "latin1"), "line 2 is not UTF-8"],
+      [Buffer.from(SCRIPT, "utf16le"), "UTF-16 without a byte order mark"],
+    ]) {
+      await open(page, url);
+      await editor(page);
+      const before = await script(page);
+      await give(page, "saved.hw", buffer);
+      await page.getByText(cause).first().waitFor();
+      assert.equal(await script(page), before);
+    }
+  });
+}

@@ -88,7 +88,9 @@ fn diff(
 }
 
 fn baseline(path: &str, lang: Lang) -> Result<Known, Failure> {
-    serde_json::from_str(&import::read(path, path, lang)?).map_err(|error| {
+    let text = import::read(path, path, lang)?;
+    import::check(path, &text, lang)?;
+    serde_json::from_str(&text).map_err(|error| {
         let message = format!("{path} is not a report of `highwater drill`: {error}");
         Failure::new(message, "write one with `highwater drill FILE... --json > baseline.json`")
     })

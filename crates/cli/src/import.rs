@@ -19,6 +19,7 @@ use highwater_incident::looks_like_log;
 use highwater_scenario::Lang;
 use highwater_scenario::generation::{self, Generation};
 use highwater_scenario::link::is_link;
+use highwater_scenario::text::{TextError, has_zero_bytes};
 use highwater_words::texts;
 use std::fs::File;
 use std::io;
@@ -39,6 +40,10 @@ impl Text {
         }
         let name = if argument == "-" { "<stdin>" } else { argument };
         Ok(Text { name: name.to_owned(), text: read(argument, name, lang)? })
+    }
+
+    fn checked(self, lang: Lang) -> Result<Text, Failure> {
+        check(&self.name, &self.text, lang).map(|()| self)
     }
 
     pub(crate) fn input(&self) -> Input<'_> {
@@ -124,6 +129,14 @@ pub(crate) fn read(argument: &str, name: &str, lang: Lang) -> Result<String, Fai
     let too_large = || format!("{name}: {}", Problem::TooLarge.message(lang));
     // A patch has to match the file's own line ends.
     Ok(highwater_scenario::text::Text::decode(&bytes.ok_or_else(too_large)?).raw().to_owned())
+}
+
+/// Refuses a text of [`read`] in which not even the ASCII can be read.
+pub(crate) fn check(name: &str, text: &str, lang: Lang) -> Result<(), Failure> {
+    match has_zero_bytes(text) {
+        true => Err(ReadError::Text(TextError::ZeroBytes).about(name, lang)),
+        false => Ok(()),
+    }
 }
 
 /// The setups in files that a command was given in place of a script, with their names. `None` if

@@ -7,7 +7,7 @@ use crate::{Answer, json, terminal};
 use clap::Args;
 use highwater_lookup::{Entry, Headings, Reply, Written};
 use highwater_scenario::Lang;
-use highwater_scenario::text::{Text, TextError, has_zero_bytes};
+use highwater_scenario::text::Text;
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::path::Path;
@@ -81,9 +81,7 @@ fn read(from: io::Result<impl Read>, name: &str, lang: Lang) -> Result<String, F
     };
     // Spellings are ASCII, so they are found in GBK and Big5 too.
     let text = Text::decode(&bytes).normalized();
-    if has_zero_bytes(&text) {
-        return Err(ReadError::Text(TextError::ZeroBytes).about(name, lang));
-    }
+    crate::import::check(name, &text, lang)?;
     Ok(text)
 }
 

@@ -105,7 +105,8 @@ fn read_or_import(argument: &str, failure: ExampleFailure, lang: Lang) -> Result
 fn of_picture(argument: &str, lang: Lang) -> Result<Option<Source>, Failure> {
     let read = |file| files::read_at_most(file, text::FILE_MAX).ok().flatten();
     let file = Path::new(argument).is_file().then(|| File::open(argument).ok()).flatten();
-    match file.and_then(read).and_then(|bytes| picture::fragment_in(&bytes)) {
+    let fragment = |bytes: Vec<u8>| picture::fragment_in(&bytes, text::Text::decode(&bytes).raw());
+    match file.and_then(read).and_then(fragment) {
         None => Ok(None),
         Some(Ok(fragment)) => {
             let source =

@@ -130,8 +130,10 @@ pub fn may_matter(input: &Input) -> bool {
         return false;
     }
     if has_zero_bytes(input.text) {
-        // macOS keeps a file's attributes in such a file.
-        return !name.starts_with("._");
+        // It can't be read, but only one that may be a setup is worth an error. macOS keeps a
+        // file's attributes in `._NAME`.
+        let text = &input.text.replace('\0', "");
+        return !name.starts_with("._") && may_matter(&Input { name: input.name, text });
     }
     let only_sets = |line: &str| line.is_empty() || line.starts_with('#') || line.contains('=');
     // It can pass a value on, or have another use for a variable that a patch would change.

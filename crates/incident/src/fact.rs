@@ -263,6 +263,7 @@ pub(crate) enum Flaw {
     /// By this program.
     Compressed(&'static str),
     Password,
+    ZeroBytes,
     Unreadable,
 }
 

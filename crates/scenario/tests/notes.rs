@@ -116,6 +116,11 @@ fn a_changed_example_does_not_pass_for_the_example() {
 fn a_picture_carries_its_link_or_says_that_it_has_none() {
     let (svg, fragment) = ("<svg><svg></svg></svg>\n", "#d1:abc&t=2s");
     let carried = svg_with(svg, fragment);
+    let fragment_in =
+        |bytes: &[u8]| fragment_in(bytes, highwater_scenario::text::Text::decode(bytes).raw());
+    let utf16 =
+        Vec::from_iter(format!("\u{feff}{carried}").encode_utf16().flat_map(u16::to_le_bytes));
+    assert_eq!(fragment_in(&utf16), Some(Ok(fragment.into())));
     for start in ["", "\u{feff}<?xml version=\"1.0\"?>\r\n"] {
         assert_eq!(fragment_in(format!("{start}{carried}").as_bytes()), Some(Ok(fragment.into())));
     }

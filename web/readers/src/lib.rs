@@ -71,6 +71,23 @@ impl Reading {
         Heard::Answer(Box::new(self.logs.take().filter(|it| !says_more(it)).unwrap_or(answer)))
     }
 
+    /// The same from the files' bytes. Every character of a script counts, as in the tool.
+    pub fn of_bytes(&mut self, names: &[String], contents: &[Vec<u8>], checks: bool) -> Heard {
+        let texts = Vec::from_iter(contents.iter().map(|bytes| Text::decode(bytes).normalized()));
+        let inputs =
+            Vec::from_iter(names.iter().zip(&texts).map(|(name, text)| Input { name, text }));
+        if let ([only], [bytes]) = (&inputs[..], contents)
+            && is_own(only)
+            && let Err(error) = Text::decode_whole(bytes)
+        {
+            let texts = highwater_words::page(self.lang);
+            let sentence = texts.file_unreadable(&error.message(self.lang), error.help(self.lang));
+            let answer = Answer { tone: "neutral".to_owned(), sentence, ..Answer::default() };
+            return Heard::Answer(Box::new(answer));
+        }
+        self.of_files(&inputs, checks)
+    }
+
     /// Looks a text up, whatever else it could be.
     pub fn of_text(&self, text: &str) -> Heard {
         Heard::Answer(Box::new(lookup::answer(&lookup::ask(text, self.lang), self.lang)))

@@ -45,7 +45,7 @@ impl Gathered {
         // A file that a folder has given already stays with its neighbours.
         for file in files {
             if all.is_new(Path::new(file)) || !Path::new(file).is_file() {
-                all.add(Text::read(file, lang), Source::Named);
+                all.add(Text::read(file, lang).and_then(|it| it.checked(lang)), Source::Named);
             }
         }
         let folder = |argument| match Path::new(argument) {
@@ -100,7 +100,7 @@ impl Gathered {
             match Text::read(&path.strip_prefix(".").unwrap_or(path).to_string_lossy(), lang) {
                 Ok(file) if !survey::may_matter(&file.input()) => {}
                 _ if path.exists() && !self.is_new(path) => {}
-                file => self.add(file, Source::Found),
+                file => self.add(file.and_then(|it| it.checked(lang)), Source::Found),
             }
         }
     }
@@ -118,7 +118,8 @@ impl Gathered {
             let named = Path::new(&file.name).is_file().then(|| survey::references(&file.input()));
             for path in named.into_iter().flatten() {
                 if is_inside(Path::new(&path)) && self.is_new(Path::new(&path)) {
-                    self.add(Text::read(&path, lang), Source::Referenced);
+                    let file = Text::read(&path, lang).and_then(|it| it.checked(lang));
+                    self.add(file, Source::Referenced);
                 }
             }
             next += 1;

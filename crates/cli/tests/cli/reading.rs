@@ -22,17 +22,24 @@ fn forms(text: &str) -> Vec<Vec<u8>> {
 #[test]
 fn utf16_without_its_mark_is_named_by_every_reader() {
     let folder = Folder::with("producer.properties", "acks=all\nbootstrap.servers=a:9092\n");
+    folder.put("compose.yml", "services:\n  kafka:\n    image: apache/kafka:${TAG:-4.1.1}\n");
     for order in [u16::to_le_bytes, u16::to_be_bytes] {
+        folder.put(".env", utf16("TAG=3.9.0\n", order));
+        folder.put("known.json", utf16("{}", order));
+        folder.put("server.log", utf16("[2024-05-01 03:10:57,000] INFO started\n", order));
         folder.put("a.hw", utf16(SCRIPT, order));
         folder.put("server.properties", utf16("min.insync.replicas=1\n", order));
         for call in [
-            ["run", "a.hw"],
-            ["import", "server.properties"],
-            ["drill", "server.properties"],
-            ["drill", "."],
-            ["lookup", "server.properties"],
+            "run a.hw",
+            "import server.properties",
+            "import compose.yml",
+            "drill server.properties",
+            "drill .",
+            "drill producer.properties --baseline known.json",
+            "lookup server.properties",
+            "incident server.log",
         ] {
-            let output = folder.call(&call, 2);
+            let output = folder.call(&Vec::from_iter(call.split(' ')), 2);
             let said = output.stdout + &output.stderr;
             assert!(said.contains("UTF-16 without a byte order mark"), "{call:?}: {said}");
         }

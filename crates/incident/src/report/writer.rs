@@ -196,6 +196,9 @@ pub(crate) fn flaw(file: &fact::File, lang: Lang) -> Option<String> {
         fact::Flaw::BreaksOff => t.damaged(&file.name),
         fact::Flaw::Compressed(program) => t.compressed(&file.name, program),
         fact::Flaw::Password => t.has_password(&file.name),
+        fact::Flaw::ZeroBytes => {
+            format!("{}: {}", file.name, highwater_import::Problem::ZeroBytes.message(lang))
+        }
         fact::Flaw::Unreadable => t.not_read(&file.name),
     })
 }

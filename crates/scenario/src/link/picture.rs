@@ -30,13 +30,13 @@ pub fn svg_with(svg: &str, fragment: &str) -> String {
     format!("{body}<metadata {SVG_ID}>{}</metadata>\n{end}", fragment.replace('&', "&amp;"))
 }
 
-/// The fragment that a file carries; `None` if the file is no picture.
-pub fn fragment_in(bytes: &[u8]) -> Option<Result<String, NoScript>> {
+/// The fragment that a file carries; `None` if the file is no picture. `text` is the decoded file.
+pub fn fragment_in(bytes: &[u8], text: &str) -> Option<Result<String, NoScript>> {
     let is_webp = bytes.starts_with(b"RIFF") && bytes.get(8..12) == Some(b"WEBP");
     let others: [&[u8]; 3] = [b"GIF87a", b"GIF89a", b"\xff\xd8\xff"];
     let found = match bytes.strip_prefix(PNG_SIGNATURE) {
         Some(chunks) => in_png(chunks),
-        None if is_svg(bytes) => in_svg(&String::from_utf8_lossy(bytes)),
+        None if is_svg(text) => in_svg(text),
         None if is_webp || others.iter().any(|start| bytes.starts_with(start)) => None,
         None => return None,
     };
@@ -56,9 +56,8 @@ fn in_png(mut chunks: &[u8]) -> Option<String> {
     }
 }
 
-fn is_svg(bytes: &[u8]) -> bool {
-    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(1_024)]);
-    let start = start.trim_start_matches('\u{feff}').trim_start();
+fn is_svg(text: &str) -> bool {
+    let start = text[..text.floor_char_boundary(1_024)].trim_start();
     let has_prologue = ["<?xml", "<!--", "<!DOCTYPE svg"].iter().any(|it| start.starts_with(it));
     start.starts_with("<svg") || has_prologue && start.contains("<svg")
 }

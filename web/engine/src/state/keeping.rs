@@ -110,7 +110,7 @@ impl State {
     fn import_file(&mut self, bytes: &[u8], decoded: &str) {
         // The browser doesn't say whether it has replaced any bytes.
         let checked = text::check(decoded, bytes.len(), !bytes.ends_with(decoded.as_bytes()));
-        let (reason, help) = match (picture::fragment_in(bytes), checked) {
+        let (reason, help) = match (picture::fragment_in(bytes, decoded), checked) {
             (Some(Ok(fragment)), _) => {
                 self.load_fragment(&fragment);
                 return self.move_on_tour(TourMove::Leave);

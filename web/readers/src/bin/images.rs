@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 /// A PNG with the script that an SVG carries.
 #[wasm_bindgen(js_name = withScript)]
 pub fn with_script(png: &[u8], svg: &str) -> Vec<u8> {
-    png_with(png, &fragment_in(svg.as_bytes()).and_then(Result::ok).unwrap_or_default())
+    png_with(png, &fragment_in(svg.as_bytes(), svg).and_then(Result::ok).unwrap_or_default())
 }
 
 #[wasm_bindgen]

@@ -1,9 +1,7 @@
 //! The readers as a program: `web/js/src/reading.js` calls these functions. Their results are the
 //! bytes of a [`Heard`].
 
-use highwater_import::Input;
 use highwater_incident::Reader;
-use highwater_scenario::text::Text;
 use highwater_web_messages::brought::Heard;
 use highwater_web_messages::wire::{decode, encode};
 use highwater_words::Lang;
@@ -100,11 +98,8 @@ impl Reading {
         contents: Vec<Uint8Array>,
         checks: bool,
     ) -> Vec<u8> {
-        let decoded: Vec<String> =
-            contents.iter().map(|it| Text::decode(&it.to_vec()).normalized()).collect();
-        let inputs: Vec<Input> =
-            names.iter().zip(&decoded).map(|(name, text)| Input { name, text }).collect();
-        encode(&self.0.of_files(&inputs, checks))
+        let contents = Vec::from_iter(contents.iter().map(Uint8Array::to_vec));
+        encode(&self.0.of_bytes(&names, &contents, checks))
     }
 
     #[wasm_bindgen(js_name = ofText)]
