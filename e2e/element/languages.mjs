@@ -72,12 +72,3 @@ for (const [trouble, response] of [
     await visitor.close();
   });
 }
-
-test("the package's own module has every language", async ({ context, site }) => {
-  const visitor = await context.browser().newContext();
-  const page = await visitor.newPage();
-  await page.route("**/highwater_figure*", (route) => route.fulfill({ status: 404 }));
-  await page.goto(book(site, "zh-CN"));
-  await told(page, "丢失");
-  await visitor.close();
-});

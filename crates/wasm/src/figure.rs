@@ -16,6 +16,7 @@ const QUOTED_MAX: usize = 200;
 
 #[derive(Serialize)]
 struct Chosen {
+    values: Vec<String>,
     headings: Vec<String>,
     scripts: Vec<String>,
     written: usize,
@@ -72,9 +73,9 @@ pub fn choice(
     lang: Option<JsString>,
 ) -> Result<JsValue, JsValue> {
     let (text, choice) = (argument::text(text)?, argument::text(choice)?);
-    let Choice { headings, scripts, written, .. } =
+    let Choice { values, headings, scripts, written, .. } =
         figure::choose(&text, &choice, argument::lang(lang)?).map_err(Refusal::option)?;
-    Ok(to_js(&Chosen { headings, scripts, written }))
+    Ok(to_js(&Chosen { values, headings, scripts, written }))
 }
 
 /// See [`Choice::is_lead_in`].
