@@ -25,6 +25,18 @@ export function openExample(page, url, id) {
 /** Whether a control has the focus. */
 export const hasFocus = (page, control) => page.evaluate((control) => document.activeElement.matches(control), control);
 
+/** The clipboard's text, once it has one. `waitForFunction` would take the first promise for its answer. */
+export function copiedText(page) {
+  return page.evaluate(async () => {
+    for (let frame = 0; frame < 1_200; frame++) {
+      const text = await navigator.clipboard.readText();
+      if (text) return text;
+      await new Promise(requestAnimationFrame);
+    }
+    throw new Error("nothing was copied");
+  });
+}
+
 /** Pastes a text into an element, or drops files on it by their names. */
 export function bring(page, selector, brought) {
   return page.locator(selector).evaluate((target, brought) => {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { highwater, serveFile } from "../cli.mjs";
 import { by, tab, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, link, open, preset, script, seek, stage, write } from "../page.mjs";
+import { copiedText, editor, link, open, preset, script, seek, stage, write } from "../page.mjs";
 
 const SCRIPT = `brokers 1..3
 topic shared replicas=[3,1,2]
@@ -51,7 +51,7 @@ test("a link opens its view, and embed code opens the picture", async ({ page, c
 async function copy(page, form) {
   await page.evaluate(() => navigator.clipboard.writeText(""));
   await use(page, ui.shareAs(form)).click();
-  return (await page.waitForFunction(() => navigator.clipboard.readText())).jsonValue();
+  return copiedText(page);
 }
 
 async function save(page, form) {

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { highwater } from "../cli.mjs";
 import { by, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { fitsAcross, hold, ready, seek, write } from "../page.mjs";
+import { copiedText, fitsAcross, hold, ready, seek, write } from "../page.mjs";
 import { serve } from "../server.mjs";
 
 const SCRIPT = "# Two pauses & a <crash>. 两次暂停\nbrokers 1..3\ntopic orders replicas=[1,2,3]\nproducer web acks=1 rate=100/s\nrun 9s\n";
@@ -73,7 +73,7 @@ test("the tool writes a site with a page for each example and error, and an exam
     const share = async () => {
       await page.evaluate(() => navigator.clipboard.writeText(""));
       await use(page, ui.share).click();
-      return (await page.waitForFunction(() => navigator.clipboard.readText())).jsonValue();
+      return copiedText(page);
     };
     await use(page, ui.openExample).click();
     await ready(page);

@@ -112,9 +112,9 @@ pub fn check(text: &str, size: usize, is_lossy: bool) -> Result<(), TextError> {
 }
 
 /// Whether a file is no text, is UTF-32, or is UTF-16 without its byte order mark. Only its start
-/// counts, since a power loss can leave zeros in a log.
+/// counts, since a power loss can leave zeros in a log, and a single stray zero doesn't.
 pub fn has_zero_bytes(text: &str) -> bool {
-    text.chars().take(100).any(|character| character == '\0')
+    text.chars().take(100).filter(|character| *character == '\0').count() > 1
 }
 
 impl TextError {
@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn every_form_is_read_and_written_back() {
-        let script = "# 订单 🙂 \u{fffd}\nbrokers 1..3\n\nrun 5s\n";
+        let script = "# 订单 🙂 \u{fffd}\0\nbrokers 1..3\n\nrun 5s\n";
         for mark in [None, Some(UTF_8), Some(UTF_16LE), Some(UTF_16BE)] {
             for end in LINE_ENDS {
                 let saved = Text { raw: script.replace('\n', end), mark, is_lossy: false };
