@@ -96,10 +96,13 @@ pub(crate) fn output(path: &Path, text: &str, is_ours: fn(&str) -> bool) -> Resu
         Ok(_) => {
             // A picture can be larger than any file that is read as input.
             let old = fs::read(path)?;
-            let form = Text::decode(&old[..old.len().min(4_096)]);
-            if !old.is_empty() && !is_ours(form.raw()) {
+            let start = Text::decode(&old[..old.len().min(4_096)]);
+            if !old.is_empty() && !is_ours(start.raw()) {
                 return Err(WriteError::Foreign);
             }
+            // Only the first line counts: the start can stop within a line end.
+            let first = start.raw().split_inclusive('\n').next().unwrap_or_default();
+            let form = Text::decode(&start.encode(first));
             write(path, &form.encode(&form.with_line_ends(text)), Some(&old))
         }
     }
@@ -284,5 +287,14 @@ mod tests {
         assert!(matches!(create(&path, b"mine\n"), Err(WriteError::Changed)));
         assert_eq!(fs::read(&path).expect("it is there"), b"old\ntheirs\n");
         assert_eq!(fs::read_dir(&folder).expect("it is there").count(), 1, "no draft is left");
+    }
+
+    #[test]
+    fn an_output_keeps_crlf_wherever_its_start_is_cut() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("report.txt");
+        fs::write(&path, format!("a\r\n{}\r\nc\r\n", "b".repeat(4_092))).unwrap();
+        output(&path, "1\n2\n3\n4\n", |_| true).unwrap();
+        assert_eq!(fs::read_to_string(&path).unwrap(), "1\r\n2\r\n3\r\n4\r\n");
     }
 }
