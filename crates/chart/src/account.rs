@@ -86,7 +86,11 @@ pub(crate) struct Records {
 impl Account {
     /// Adds the phases of the outages, and which faults did the harm.
     pub(crate) fn with_diagnosis(self, diagnosis: &Diagnosis) -> Account {
-        Account { phases: diagnosis.phases(), harmful_actions: diagnosis.harmful_actions(), ..self }
+        Account {
+            phases: diagnosis.phases.clone(),
+            harmful_actions: diagnosis.harmful_actions(),
+            ..self
+        }
     }
 
     pub(crate) fn phases(&self) -> &[OutagePhase] {

@@ -6,18 +6,22 @@ use highwater_explain::Diagnosed;
 use highwater_explain::Verdict;
 use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work};
 use highwater_explain::message::Sentences;
-use highwater_explain::message::figures::short_instant;
+use highwater_explain::message::story::{Section, Step};
 use highwater_explain::message::why::value;
-use highwater_explain::why::{Group, Reference, Subject, concerns};
+use highwater_explain::why::{
+    Reason, Reference, Subject, concerns, in_order, references, settings,
+};
+use highwater_protocol::config::Features;
 use highwater_report::WhyReport;
 use highwater_scenario::Lang;
 use highwater_sim::Recording;
 use std::io::{self, Write};
+use unicode_width::UnicodeWidthStr;
 
 /// The trials for the first advice get about so many events. `advise` has no limit.
 const ADVICE_EVENTS_MAX: u64 = 10_000_000;
 
-/// Runs the script and explains what happened: its story, every event by time, or what
+/// Runs the script and explains what happened: in short, in full, or what
 /// lies nearest to an instant.
 pub(crate) fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) -> Answer {
     let source = source::read(&options.file, lang)?;
@@ -58,22 +62,26 @@ pub(crate) fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) ->
         json::write(&WhyReport::new(&diagnosed, &subjects, lang), out)?;
         return Ok(true);
     }
-    let sentences = Sentences::new(run, lang);
-    let paint = Paint::of_stdout();
+    let (sentences, writer, paint) =
+        (Sentences::new(run, lang), verdict.writer(), Paint::of_stdout());
+    let is_whole = options.at.is_none() && partition.is_none();
     let is_new =
         |subject: &&&Subject| options.at.is_some() || !why.is_grouped_with_earlier(subject);
-    for (i, subject) in subjects.iter().filter(is_new).enumerate() {
-        if i > 0 {
+    let sections = match is_whole {
+        true => writer.in_full(),
+        false => subjects.iter().filter(is_new).map(|subject| writer.of_subject(subject)).collect(),
+    };
+    for (place, section) in sections.iter().enumerate() {
+        if place > 0 {
             writeln!(out)?;
         }
-        write(&diagnosed, &why.group(subject), &sentences, paint, out)?;
+        write(section, &sentences, &run.schedule().features, out)?;
     }
-    if subjects.is_empty() {
+    if sections.is_empty() {
         writeln!(out, "{}", sentences.nothing())?;
     }
-    if options.at.is_none()
-        && partition.is_none()
-        && let Some(bystanders) = verdict.writer().bystanders(verdict.story())
+    if is_whole
+        && let Some(bystanders) = writer.bystanders()
         && crate::incident::read_if_logs(&options.file, lang)?.is_none()
     {
         writeln!(out, "\n{}", paint.dim(&bystanders))?;
@@ -81,19 +89,50 @@ pub(crate) fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) ->
     Ok(true)
 }
 
-/// The two lines, the steps with their times, and what else a reader must know.
+/// The two lines, what each client saw, the rows, and what else a reader must know.
 fn in_short(verdict: &Verdict, out: &mut impl Write) -> io::Result<()> {
     let (story, paint) = (verdict.story(), Paint::of_stdout());
     writeln!(out, "{}\n{}", paint.bold(&story.headline), story.reason)?;
-    let width = story.steps.iter().map(|step| step.time().chars().count()).max().unwrap_or(0);
-    let steps = story
-        .steps
-        .iter()
-        .map(|step| format!("  {}  {}", paint.dim(&format!("{:width$}", step.time())), step.text));
-    for block in [Vec::from_iter(steps), verdict.ending()].iter().filter(|own| !own.is_empty()) {
+    let widest = story.clients.iter().map(|client| client.name.width()).max().unwrap_or(0);
+    let clients = story.clients.iter().map(|client| {
+        format!("  {}{}   {}", client.name, " ".repeat(widest - client.name.width()), client.saw)
+    });
+    let columns = Columns::of(story.table.steps.iter());
+    let rows = story.table.steps.iter().flat_map(|step| columns.lines(step));
+    let rest = story.table.rest.iter().map(|rest| format!("  {:1$}{rest}", "", columns.number));
+    let blocks = [clients.collect(), rows.chain(rest).collect(), verdict.ending()];
+    for block in blocks.iter().filter(|block: &&Vec<String>| !block.is_empty()) {
         writeln!(out, "\n{}", block.join("\n"))?;
     }
     Ok(())
+}
+
+/// The widths of the columns before a row's text.
+struct Columns {
+    number: usize,
+    time: usize,
+}
+
+impl Columns {
+    fn of<'a>(steps: impl Iterator<Item = &'a Step> + Clone) -> Columns {
+        Columns {
+            number: if steps.clone().any(|step| step.number.is_some()) { 3 } else { 0 },
+            time: steps.map(|step| step.time().chars().count()).max().unwrap_or(0),
+        }
+    }
+
+    fn lines(&self, step: &Step) -> Vec<String> {
+        let number = step.number.map(|number| number.to_string()).unwrap_or_default();
+        let time = Paint::of_stdout().dim(&format!("{:1$}", step.time(), self.time));
+        let first = format!("  {number:0$}{time}  {1}", self.number, step.text);
+        let ending = (!step.ending.is_empty()).then(|| self.below(&step.ending));
+        [first].into_iter().chain(ending).collect()
+    }
+
+    /// A further line of a row.
+    fn below(&self, text: &str) -> String {
+        format!("  {:1$}  {text}", "", self.number + self.time)
+    }
 }
 
 /// `None` if there is nothing to advise on, or if the run is too long to try it here.
@@ -108,25 +147,32 @@ fn first_advice(diagnosed: &Diagnosed, lang: Lang) -> Option<String> {
 }
 
 fn write(
-    diagnosed: &Diagnosed,
-    group: &Group,
+    section: &Section,
     sentences: &Sentences,
-    paint: Paint,
+    features: &Features,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    let explanation = &group.explanation;
-    let mut lines = sentences.diagnosed(diagnosed, group).into_iter();
-    let time = short_instant(explanation.subject.time);
-    writeln!(out, "{}  {}", paint.dim(&time), paint.bold(&lines.next().unwrap_or_default()))?;
-    for line in lines {
-        writeln!(out, "    {line}")?;
+    let paint = Paint::of_stdout();
+    let heading = (!section.heading.is_empty()).then(|| paint.bold(&section.heading));
+    let mut lines = Vec::from_iter(heading.into_iter().chain(section.lines.iter().cloned()));
+    let columns = Columns::of(section.rows.iter().map(|(step, _)| step));
+    for (step, reasons) in &section.rows {
+        lines.extend(columns.lines(step));
+        let evidence = in_order(reasons, step.when().1).into_iter();
+        let evidence = evidence.map(|similar| format!("- {}", sentences.together(&similar)));
+        let sources = sources(reasons, sentences, features).map(|it| paint.dim(&it));
+        lines.extend(evidence.chain(sources).map(|line| columns.below(&line)));
     }
-    let settings = explanation.settings().into_iter();
-    let settings = settings.map(|s| format!("{}={} ({})", s.key, value(&s), sentences.source(&s)));
-    let kips = explanation.references().into_iter().filter(|r| matches!(r, Reference::Kip(_)));
-    let notes: Vec<String> = kips.map(|kip| kip.title()).chain(settings).collect();
-    if !notes.is_empty() {
-        writeln!(out, "    {}", paint.dim(&format!("[{}]", notes.join(", "))))?;
-    }
-    Ok(())
+    writeln!(out, "{}", lines.join("\n"))
+}
+
+/// `[KIP-966, acks=1 (producer web)]`
+fn sources(reasons: &[Reason], sentences: &Sentences, features: &Features) -> Option<String> {
+    let kips =
+        references(reasons, features).into_iter().filter(|it| matches!(it, Reference::Kip(_)));
+    let settings = settings(reasons).into_iter();
+    let settings =
+        settings.map(|it| format!("{}={} ({})", it.key, value(&it), sentences.source(&it)));
+    let all: Vec<String> = kips.map(|kip| kip.title()).chain(settings).collect();
+    (!all.is_empty()).then(|| format!("[{}]", all.join(", ")))
 }

@@ -83,7 +83,7 @@ impl Assessment {
         Assessment {
             conclusions,
             last_state: if first_kind.is_some() {
-                last_state.without_the_obvious()
+                last_state.without_the_obvious(run)
             } else {
                 last_state
             },

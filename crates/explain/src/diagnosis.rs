@@ -2,17 +2,19 @@
 //! and word it.
 
 mod absorption;
+mod losses;
 mod normal;
 mod obstacles;
 mod phases;
 mod records;
 mod remedies;
+pub mod rows;
 mod rule;
-mod transitions;
 mod waits;
 
 pub(crate) use absorption::{Absorber, Absorption};
 use highwater_sim::pause::pause;
+pub(crate) use losses::{Loss, Sequel};
 pub use normal::Normal;
 pub(crate) use normal::NormalWait;
 pub(crate) use obstacles::ClientPhase;
@@ -21,21 +23,21 @@ pub use phases::{Holdup, OutagePhase};
 pub(crate) use records::Evidence;
 pub use remedies::Remedy;
 pub use rule::Rule;
-pub(crate) use transitions::{Transition, TransitionKind};
-pub use waits::{End, WaitCause};
-
-pub(crate) use phases::{Share, grouped};
+pub use waits::WaitCause;
 
 use std::sync::Arc;
 
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::harms::{Harm, Kind};
-use highwater_sim::waits::Outage;
+use highwater_sim::waits::{WaitKind, Waiter};
 use highwater_sim::{Action, ActionKind};
 
+use self::rows::{Row, Shown, Waited, largest, longest_wait};
 use crate::Assessment;
 use crate::causes::Faults;
-use crate::why::{Because, Bug, Fault, InGroup, InTransaction, Reason, Stage, Subject, Why};
+use crate::why::{
+    Because, Bug, Fault, InGroup, InTransaction, Reason, Stage, StageKind, Subject, Why,
+};
 
 #[derive(Clone, Debug)]
 pub struct Diagnosis {
@@ -43,14 +45,14 @@ pub struct Diagnosis {
     pub assessment: Arc<Assessment>,
     /// The worst first.
     pub harms: Vec<DiagnosedHarm>,
-    /// Whatever held anybody up, in order of time.
+    /// Whatever held anybody up, in order of time. Advice reads them.
     pub obstacles: Vec<Arc<Obstacle>>,
-    /// What happened to the records of the first harm, in order of time.
-    pub stages: Vec<Stage>,
-    /// The changes of leaders and ISRs in the partitions that matter.
-    pub transitions: Vec<Transition>,
+    /// The outages of all harms, for the charts. The phases of each are in order of time.
+    pub phases: Vec<OutagePhase>,
     /// The script's faults and commands, in order of time.
     pub script: Vec<ScriptEvent>,
+    /// Without a harm: the faults, and what they changed.
+    events: Vec<Row>,
     /// Without a harm: what absorbed each fault.
     pub absorptions: Vec<Absorption>,
     /// Without a harm: a bug or a command that changed a leader or an ISR.
@@ -62,6 +64,8 @@ pub struct Diagnosis {
 #[derive(Clone, Debug)]
 pub struct DiagnosedHarm {
     pub kind: Kind,
+    /// In order of time, for the owner that fared worst. Empty if another harm says it all.
+    pub rows: Vec<Row>,
     /// The first is the harm's reason: that of its largest part.
     pub causes: Vec<RootCause>,
     /// In the order in which to try them.
@@ -131,10 +135,86 @@ impl Diagnosis {
         waits.any(|wait| Rule::of_wait(wait.kind) == Some(Rule::Quorum))
     }
 
-    /// Those of the same harm that have the same reason, itself included.
-    pub(crate) fn like<'a>(&'a self, cause: &'a RootCause) -> impl Iterator<Item = &'a RootCause> {
-        self.causes(cause.kind).iter().filter(|other| other.likeness() == cause.likeness())
+    /// The rows of a harm, or of a run without any.
+    pub fn rows(&self, kind: Option<Kind>) -> &[Row] {
+        match kind {
+            Some(kind) => self.harm(kind).map_or(&[], |harm| &harm.rows),
+            None => &self.events,
+        }
     }
+
+    /// The worst harm that a subject is a part of.
+    pub fn kind_of(&self, subject: &Subject) -> Option<Kind> {
+        let own = subject.harms();
+        self.harms.iter().map(|harm| harm.kind).find(|kind| own.contains(kind))
+    }
+
+    /// For how many records of a harm its reason holds, unless that is all of them.
+    pub(crate) fn share_of_reason(&self, kind: Kind) -> Option<u64> {
+        let causes = self.causes(Some(kind));
+        let first = causes.first()?;
+        let sum = |is_it: &dyn Fn(&RootCause) -> bool| -> u64 {
+            causes.iter().filter(|cause| is_it(cause)).map(|cause| cause.amount).sum()
+        };
+        let (share, whole) = match kind {
+            Kind::Lost => {
+                (sum(&|it| it.loss() == first.loss()), self.assessment.scorecards().amount(kind))
+            }
+            Kind::Skipped | Kind::Repeated => {
+                let group = |it: &RootCause| it.evidence.subject.as_ref()?.what.group();
+                let is_own = |it: &RootCause| group(it) == group(first);
+                (sum(&|it| is_own(it) && it.rule == first.rule), sum(&is_own))
+            }
+            _ => return None,
+        };
+        (0 < share && share < whole).then_some(share)
+    }
+
+    /// Whether the reason of one harm says all that the reason of a lesser one would.
+    pub(crate) fn have_same_reason(&self, worse: Kind, lesser: Kind) -> bool {
+        let wait = |kind| leading_wait(kind, self.rows(Some(kind)), self.causes(Some(kind)));
+        let cause = |kind| self.causes(Some(kind)).first();
+        match (wait(worse), wait(lesser), cause(worse).zip(cause(lesser))) {
+            (Some(one), Some(other), _) => one.block == other.block && lesser.is_wait(),
+            (None, None, Some((one, other))) => {
+                let is_borrowed = one.evidence.subject == other.evidence.subject;
+                (one.rule, one.bug) == (other.rule, other.bug) && (is_borrowed || one.bug.is_some())
+            }
+            _ => false,
+        }
+    }
+}
+
+/// The longest wait of a harm's rows, if that is the harm's reason.
+pub(crate) fn leading_wait<'a>(
+    kind: Kind,
+    rows: &'a [Row],
+    causes: &[RootCause],
+) -> Option<&'a Waited> {
+    // A wait explains only the records that were harmed meanwhile.
+    let records = largest(rows).filter(|_| matches!(kind, Kind::Failed | Kind::Lost));
+    let then = rows.iter().filter(|row| records.is_none_or(|records| row.meets(records)));
+    let waited = longest_wait(then)?.waited().filter(|waited| waited.block.is_known())?;
+    let Some(first) = causes.first() else { return Some(waited).filter(|_| kind.is_wait()) };
+    let stage = first.stage.as_ref().map(|stage| stage.kind);
+    let is_reason = match kind {
+        _ if first.bug.is_some() => false,
+        Kind::Failed => !first.rule.decides_records() && stage != Some(StageKind::Died),
+        Kind::Lost => stage == Some(StageKind::NeverWritten),
+        // A member that is away, or too slow, has its own reason.
+        Kind::Repeated => {
+            let is_slow =
+                matches!(first.because(), Some(Because::Group(InGroup::PollTimedOut { .. })));
+            matches!(waited.waiter, Waiter::Commits(_))
+                && matches!(first.rule, Rule::Commits | Rule::MemberRemoved | Rule::Unlisted)
+                && !waited.block.is_rule(WaitKind::NoMember)
+                && !is_slow
+        }
+        _ => {
+            kind.is_wait() && !(waited.block.is_rule(WaitKind::Processing) && first.wait.is_none())
+        }
+    };
+    is_reason.then_some(waited)
 }
 
 impl RootCause {
@@ -166,61 +246,57 @@ impl RootCause {
         });
         internal.or(self.partition)
     }
-
-    /// Whether both rest on the same obstacle, or on the same decision of the cluster.
-    pub(crate) fn has_same_root(&self, other: &RootCause) -> bool {
-        match (&self.wait, &other.wait) {
-            (Some(one), Some(other)) => Arc::ptr_eq(&one.obstacle, &other.obstacle),
-            _ => self.rule == other.rule && self.bug == other.bug && self.rule.is_of_cluster(),
-        }
-    }
 }
 
 impl Why<'_> {
     /// The causes of the part of a harm that a subject is about, the reason first.
-    pub(crate) fn causes_for(&self, diagnosis: &Diagnosis, subject: &Subject) -> Vec<RootCause> {
-        let kinds = subject.harms();
-        let harms = diagnosis.harms.iter().filter(|harm| kinds.contains(&harm.kind));
-        let Some(kind) = harms.clone().next().map(|harm| harm.kind) else { return Vec::new() };
+    pub(crate) fn causes_for(
+        &self,
+        diagnosis: &Diagnosis,
+        kind: Kind,
+        subject: &Subject,
+    ) -> Vec<RootCause> {
         let whole = self.whole(subject).0;
-        let outage = self.outage_of(subject);
-        let is_its = |cause: &&RootCause| match (&cause.wait, outage) {
-            (Some(wait), Some(Outage { waiter, partition, when })) => {
-                let phases = wait.obstacle.phases.iter();
-                let mut its = phases.filter(|held| {
-                    (held.outage.waiter, held.outage.partition) == (waiter, partition)
-                });
-                its.any(|held| held.phase.from < when.1 && when.0 < held.phase.to)
-            }
-            _ => cause.evidence.subject.as_ref() == Some(&whole),
-        };
-        let known = Vec::from_iter(harms.flat_map(|harm| &harm.causes).filter(is_its).cloned());
-        match outage {
-            _ if !known.is_empty() => known,
-            Some(outage) => self.causes_of_outage(kind, outage),
-            None if kind == Kind::Failed || kind.is_wait() => Vec::new(),
-            None => self.causes_of_subject(kind, &whole),
+        let mut causes = diagnosis.causes(Some(kind)).to_vec();
+        if kind != Kind::Failed && !kind.is_wait() {
+            causes.retain(|cause| cause.evidence.subject.as_ref() == Some(&whole));
         }
+        if causes.is_empty() { self.causes_of_subject(kind, &whole) } else { causes }
     }
 
     /// Pauses after each moment of work.
     pub(crate) async fn diagnose(&self) -> Diagnosis {
         let assessment = Arc::clone(self.assessment());
         let first_kind = assessment.first_kind();
-        let obstacles = self.obstacles_of_harms().await;
+        let outages = self.outages_of_harms();
+        self.replay(outages.iter().map(|(_, outage)| *outage).collect()).await;
+        let obstacles = self.obstacles_in(outages.clone());
         let script = self.script_events();
         let mut harms = Vec::new();
         for harm in assessment.harms.iter() {
             pause().await;
             let causes = self.root_causes(harm, &obstacles);
             let remedies = remedies::of(harm.kind, &causes, &script);
-            harms.push(DiagnosedHarm { kind: harm.kind, causes, remedies });
+            let impact = assessment.harms.impacts.iter().find(|it| it.kind == harm.kind);
+            let rows = impact.map(|it| self.rows_of_harm(harm, it.of, &causes, &script));
+            harms.push(DiagnosedHarm {
+                kind: harm.kind,
+                rows: rows.unwrap_or_default(),
+                causes,
+                remedies,
+            });
         }
-        pause().await;
+        let first = harms.iter().find(|harm| Some(harm.kind) == first_kind);
+        let first = Shown::of(first.map_or(&[], |harm| &harm.rows));
+        let mut phases = Vec::new();
+        for outage in order::distinct(outages.into_iter().map(|(_, outage)| outage)) {
+            pause().await;
+            phases.extend(self.outage_phases(outage, &first));
+        }
         let mut diagnosis = Diagnosis {
             harms,
-            stages: first_kind.map(|kind| self.life(kind)).unwrap_or_default(),
-            transitions: self.transitions(&self.partitions_that_matter(&obstacles)),
+            phases,
+            events: if first_kind.is_none() { self.rows_without_harm(&script) } else { Vec::new() },
             absorptions: if first_kind.is_none() { self.absorptions() } else { Vec::new() },
             change: first_kind.is_none().then(|| self.harmless_change()).flatten(),
             normal: None,
@@ -287,17 +363,5 @@ impl Why<'_> {
             }
         };
         causes.faults.iter().enumerate().map(event).collect()
-    }
-
-    /// Those of the first harm and of the obstacles. Without a harm, all but Kafka's own.
-    fn partitions_that_matter(&self, obstacles: &[Arc<Obstacle>]) -> Vec<PartitionId> {
-        let harms = &self.assessment().harms;
-        let Some(first) = self.assessment().first_kind().and_then(|kind| harms.get(kind)) else {
-            return self.user_partitions().map(|partition| partition.partition).collect();
-        };
-        let phases = obstacles.iter().flat_map(|obstacle| &obstacle.phases);
-        let phases = phases.filter(|phase| phase.wait.is_some() && harms.is_stated(phase.kind));
-        let harmed = first.parts.iter().filter_map(|part| part.partition);
-        order::distinct(harmed.chain(phases.map(ClientPhase::partition)))
     }
 }

@@ -39,8 +39,7 @@ impl Fault {
             (a, b) => discriminant(&a) == discriminant(&b),
         };
         // A sentence names the end only of a fault that leaves the process running.
-        let is_final = matches!(self.kind, FaultKind::Crashed(_) | FaultKind::LostPower(_));
-        similar && self.time == other.time && (is_final || self.until == other.until)
+        similar && self.time == other.time && (!self.kind.lasts() || self.until == other.until)
     }
 }
 
@@ -163,6 +162,11 @@ impl FaultKind {
     pub(crate) fn stops_process(self) -> bool {
         use FaultKind::{Crashed, LostPower, Paused};
         self.is_planned() || matches!(self, Crashed(_) | LostPower(_) | Paused(_))
+    }
+
+    /// Whether it is a state with an end, and not an event.
+    pub(crate) fn lasts(self) -> bool {
+        matches!(self, FaultKind::Paused(_) | FaultKind::Cut(_)) || self.is_slow()
     }
 
     pub(crate) fn takes_records(self) -> bool {

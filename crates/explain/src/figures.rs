@@ -59,12 +59,17 @@ pub fn duration(length: Micros) -> String {
 
 /// A length of time where its size matters more than its last digits: `6.2 s`, `310 ms`.
 pub fn rough_duration(length: Micros) -> String {
+    duration(rounded(length))
+}
+
+/// A length of time with only the digits that [`rough_duration`] shows.
+pub(crate) fn rounded(length: Micros) -> Micros {
     let step = match length.0 {
         us if us >= 1_000_000 => 100_000,
         us if us >= 1_000 => 1_000,
         _ => 1,
     };
-    duration(Micros((length.0 + step / 2) / step * step))
+    Micros((length.0 + step / 2) / step * step)
 }
 
 /// A list of brokers: `[1, 3]`.

@@ -5,7 +5,7 @@ mod changes;
 pub mod errors;
 pub mod facts;
 mod families;
-pub(crate) mod gist;
+
 pub mod groups;
 pub mod harms;
 pub mod headline;

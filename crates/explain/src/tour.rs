@@ -57,8 +57,8 @@ fn of_some_notes(notes: &[Note], some: Range<usize>, lang: Lang) -> Vec<Stop> {
 /// One stop for each instant that shows a step.
 pub fn of_story(story: &Story, lang: Lang) -> Vec<Stop> {
     let mut stops: Vec<Stop> = Vec::new();
-    for step in &story.steps {
-        let (time, text) = (instant(step, story), step.text.replace('`', ""));
+    for step in &story.table.steps {
+        let (time, text) = (instant(step, story), step.line().replace('`', ""));
         match stops.iter_mut().find(|stop| stop.time == time) {
             Some(stop) => stop.text = join(&stop.text, &text),
             None => stops.push(Stop { time, label: step.time(), text }),
@@ -75,8 +75,8 @@ pub fn of_story(story: &Story, lang: Lang) -> Vec<Stop> {
 /// A step that takes time is shown at its end, when its words have come true. If another step
 /// begins then, it is shown a moment earlier.
 fn instant(step: &Step, story: &Story) -> Time {
-    let (from, to) = step.when;
-    match story.steps.iter().any(|other| other.when.0 == to) {
+    let (from, to) = step.when();
+    match story.table.steps.iter().any(|other| other.when().0 == to) {
         _ if step.is_wait => step.instant(),
         true => Time(to.0.saturating_sub(1_000)).max(from),
         false => to,

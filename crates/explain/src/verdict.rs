@@ -3,7 +3,7 @@
 
 use crate::assessment::{Assessment, Conclusion, Part};
 use crate::causes::Kind;
-use crate::figures::list;
+use crate::figures::{count, list};
 use crate::message::story::{Story, StoryWriter};
 use crate::message::{Sentences, headline, join};
 use crate::why::Harmed;
@@ -14,6 +14,9 @@ use highwater_protocol::group::GroupId;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Lang, Subject, expect};
 use highwater_sim::Run;
+
+/// A place without rows lists so many clients.
+const CLIENTS_MAX: usize = 4;
 
 /// The words of a diagnosis, in one language.
 #[derive(Debug)]
@@ -50,24 +53,19 @@ impl<'a> Verdict<'a> {
     fn remarks(&self) -> Vec<Remark> {
         let story = self.story();
         let mut all = remarks(self.diagnosed, Some(self.diagnosed), &self.sentences);
-        all.retain(|remark| story.further.iter().all(|further| further.harm != remark.text));
+        // These are harms, and have their own lines.
+        let has = |kind| story.further.iter().any(|further| further.kind == kind);
+        all.retain(|remark| !remark.harm.is_some_and(has));
         all
     }
 
-    /// What follows the story's steps. Beside a harm, it lacks the remarks that only keep a run
-    /// from passing for a good one, and says that the run ends too early only if no step shows it.
+    /// What follows the rows: the story's notes, the remarks and the last state. Beside a harm, it
+    /// lacks the remarks that only keep a run from passing for a good one.
     pub fn ending(&self) -> Vec<String> {
         let story = self.story();
-        let names = self.sentences.names();
-        let is_shown = story.steps.iter().any(|step| step.is_wait && step.when.1 == self.run.now());
-        let open = self.assessment.unfinished.iter().map(|open| headline::unfinished(open, names));
-        let open = open.filter(|_| is_shown && self.assessment.last_state.is_well());
-        let idle = self.assessment.notices.iter().filter(|notice| notice.is_minor());
-        let idle = idle.map(|notice| headline::notice(notice, self.sentences.lang()));
-        let unsaid = Vec::from_iter(open.chain(idle).filter(|_| story.kind.is_some()));
-        let remarks = self.remarks().into_iter().map(|remark| remark.text);
-        let remarks = remarks.filter(|text| !unsaid.contains(text));
-        story.ending(self.sentences.lang()).into_iter().chain(remarks).collect()
+        let remarks = remarks(self.diagnosed, Some(self.diagnosed), &self.sentences).into_iter();
+        let remarks = remarks.filter(|remark| !remark.is_minor || story.kind.is_none());
+        story.notes.iter().cloned().chain(remarks.map(|remark| remark.text)).collect()
     }
 
     /// The worst that happened and its reason, each further harm with its own, the rest about data,
@@ -84,8 +82,7 @@ impl<'a> Verdict<'a> {
             .filter(|conclusion| matches!(conclusion, Conclusion::NotGuaranteed(_)));
         lines.extend(others.map(|conclusion| conclusion.sentence(lang)));
         // The first sentence always says what became of the data.
-        let never_stopped = highwater_words::reason(lang).never_stopped.to_owned();
-        let is_said = story.headline == assessment.with_stop(never_stopped, lang);
+        let is_said = assessment.says_writes_never_stopped();
         let well = [Part::Writes, Part::Reads].into_iter().skip(usize::from(is_said));
         lines.extend(
             well.filter(|part| assessment.conclusions_on(*part).next().is_none())
@@ -110,13 +107,22 @@ impl<'a> Verdict<'a> {
         vec![self.story().headline.clone(), self.story().reason.clone()]
     }
 
-    /// The same with the remarks that matter, for a place that has no story.
+    /// The same with what each client saw and the remarks that matter, for a place without rows.
     pub fn answer(&self) -> Vec<String> {
         let mut remarks = remarks(self.diagnosed, Some(self.diagnosed), &self.sentences);
         if remarks.len() == 1 && self.assessment.ends_with_only_faults() {
             remarks.clear();
         }
-        self.in_short().into_iter().chain(remarks.into_iter().map(|remark| remark.text)).collect()
+        let lang = self.sentences.lang();
+        let clients = &self.story().clients;
+        let more = clients.len().checked_sub(CLIENTS_MAX).filter(|more| *more > 0);
+        let more = more.map(|more| highwater_words::row(lang).more_clients(&count(more)));
+        let clients = clients.iter().take(CLIENTS_MAX).map(|client| client.line(lang)).chain(more);
+        self.in_short()
+            .into_iter()
+            .chain(clients)
+            .chain(remarks.into_iter().map(|remark| remark.text))
+            .collect()
     }
 
     /// The same for one kind of harm.
@@ -137,11 +143,7 @@ impl<'a> Verdict<'a> {
     pub fn explain(&self, expectation: &Expectation, fact: Option<FactId>) -> Vec<String> {
         let subject = self.subject_of(expectation, fact);
         let subject = subject.filter(|subject| self.worst() != Some(*subject));
-        let group = subject.map(|subject| why::Group {
-            explanation: self.why().explain(subject),
-            values: Vec::new(),
-        });
-        group.map_or_else(Vec::new, |group| self.sentences.diagnosed(self.diagnosed, &group))
+        subject.map_or_else(Vec::new, |it| self.writer().of_subject(it).sentences(&self.sentences))
     }
 
     /// The short reason why an expectation's measure has its value.
@@ -159,8 +161,7 @@ impl<'a> Verdict<'a> {
         }
         // An error is explained by what held its client up.
         let of_error = subject.what.error().and_then(|_| self.writer().reason_at(subject.time));
-        let of_subject =
-            || self.sentences.main_reason(self.diagnosed, &self.why().explain(subject));
+        let of_subject = || self.writer().main_reason(&self.why().explain(subject));
         let reason = of_error.unwrap_or_else(of_subject);
         let words = highwater_words::sandbox(self.sentences.lang());
         let is_about_isr = matches!(expectation.measure, Measure::Isr | Measure::IsrSize);
@@ -200,6 +201,16 @@ impl<'a> Verdict<'a> {
 pub struct Remark {
     pub kind: RemarkKind,
     pub text: String,
+    /// The harm that it states, if it is one.
+    harm: Option<Kind>,
+    /// Whether it only keeps a run from passing for a good one.
+    is_minor: bool,
+}
+
+impl Remark {
+    fn new(kind: RemarkKind, text: String) -> Remark {
+        Remark { kind, text, harm: None, is_minor: false }
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -226,7 +237,7 @@ pub fn remarks(
         let subject = all.max_by_key(|subject| subject.length())?;
         let is_headline = why.first_subject() == Some(subject);
         let text = sentences.subject(subject) + sentences.full_stop();
-        (!is_headline).then_some(Remark { kind, text })
+        (!is_headline).then_some(Remark::new(kind, text))
     };
     let events = [
         // Where a client waited for the controllers, its story has that.
@@ -244,25 +255,25 @@ pub fn remarks(
     // Where records came to harm, their story has it.
     let skipped =
         why.skipped_marker().filter(|_| is_all_clear).map(|reason| sentences.together(&[&reason]));
-    let omitted = omitted.map(|text| Remark { kind: RemarkKind::NotSimulated, text });
+    let omitted = omitted.map(|text| Remark::new(RemarkKind::NotSimulated, text));
     let unfinished = assessment.unfinished.as_ref();
     let last_state = assessment.last_state.line(unfinished, sentences.lang());
     let last_state = last_state.filter(|_| !assessment.leads_with_last_state());
     let open = last_state.or_else(|| unfinished.map(|open| headline::unfinished(open, names)));
-    let open = open.map(|text| Remark { kind: RemarkKind::Unfinished, text });
+    let open = open.map(|text| Remark::new(RemarkKind::Unfinished, text));
     let notices =
         assessment.notices.iter().skip(usize::from(assessment.leading_notice().is_some()));
     let notices = notices.map(|notice| Remark {
         kind: if notice.is_limit() { RemarkKind::NotSimulated } else { RemarkKind::Unfinished },
         text: headline::notice(notice, sentences.lang()),
+        harm: notice.is_harm().then_some(Kind::Unfinished),
+        is_minor: notice.is_minor(),
     });
     let untried = diagnosed.and_then(|known| sentences.untried(&known.causes));
-    let more = skipped
-        .into_iter()
-        .chain(untried)
-        .map(|text| Remark { kind: RemarkKind::Unfinished, text });
+    let more =
+        skipped.into_iter().chain(untried).map(|text| Remark::new(RemarkKind::Unfinished, text));
     let weaker = crate::message::weaker::sentence(why.run(), assessment, names)
-        .map(|text| Remark { kind: RemarkKind::WeakerTopic, text });
+        .map(|text| Remark::new(RemarkKind::WeakerTopic, text));
     weaker
         .into_iter()
         .chain(events.into_iter().flatten())

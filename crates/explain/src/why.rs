@@ -14,7 +14,7 @@ mod election;
 mod explanation;
 mod fates;
 mod gather;
-mod gist;
+
 mod group;
 mod holdups;
 mod isr;
@@ -35,9 +35,10 @@ mod worst;
 pub use crate::faults::{Fault, FaultKind};
 pub use crate::settings::{Setting, Source, Value};
 pub(crate) use explanation::JoinRule;
-pub use explanation::{Because, Eligibility, Explanation, Reason, Unclean};
-pub use fates::Group;
-pub use gist::{Gist, Point, Slow};
+pub use explanation::{
+    Because, Eligibility, Explanation, Reason, Unclean, in_order, references, settings,
+};
+
 pub use group::InGroup;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::pause::pause;
@@ -137,6 +138,10 @@ impl<'a> Why<'a> {
         self.assessment
     }
 
+    pub(crate) fn ledger(&self) -> &'a Ledger {
+        self.ledger
+    }
+
     pub(crate) fn faults(&self) -> &Faults {
         &self.faults
     }
@@ -225,8 +230,7 @@ impl<'a> Why<'a> {
     /// What the history shows, whether or not a harm needed all of it.
     pub(crate) fn explain_from_history(&self, subject: &Subject) -> Explanation {
         let mut reasons = distinct(self.reasons(subject));
-        let gist = self.gist(subject, &reasons);
-        self.add_blamed(&gist, &mut reasons);
+
         let omitted = &self.run.schedule().environment.omitted;
         for settings in reasons.iter_mut().map(|reason| &mut reason.settings) {
             settings.retain(|setting| !omitted.not_in_release.contains(&setting.key));
@@ -234,15 +238,7 @@ impl<'a> Why<'a> {
                 settings.iter_mut().filter(|setting| omitted.older_defaults.contains(&setting.key));
             defaults.for_each(|setting| setting.source = Source::Default);
         }
-        Explanation { subject: subject.clone(), gist, reasons, features: *self.features() }
-    }
-
-    /// The story has every fault that the one sentence blames.
-    fn add_blamed(&self, gist: &Gist, reasons: &mut Vec<Reason>) {
-        let blamed = gist.blamed().filter_map(|fault| self.faults.told_by(fault.fact));
-        let is_told = |fault: &Fault| reasons.iter().any(|reason| reason.fact == Some(fault.fact));
-        let missing: Vec<Fault> = blamed.filter(|fault| !is_told(fault)).collect();
-        reasons.extend(missing.into_iter().map(Reason::from));
+        Explanation { subject: subject.clone(), reasons, features: *self.features() }
     }
 
     /// What a fact is part of, or led to, or came from: the nearest subject along its causes.

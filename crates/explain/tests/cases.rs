@@ -21,6 +21,7 @@ use expect_test::expect_file;
 use highwater_explain::Analysis;
 use highwater_explain::Diagnosed;
 use highwater_explain::message::facts::FactWriter;
+use highwater_explain::message::story::StoryWriter;
 use highwater_explain::message::{Names, Sentences, rolling};
 use highwater_explain::why::{Subject, What};
 use highwater_explain::{Rolling, Verdict};
@@ -182,10 +183,8 @@ fn answer(analysis: &Rc<Analysis>, question: &str) -> Vec<String> {
             let (why, sentences) = (diagnosed.why(), Sentences::new(run, lang));
             let subjects = why.subjects().iter().filter(|subject| kind(&subject.what) == wanted);
             let subjects = subjects.filter(|subject| !why.is_grouped_with_earlier(subject));
-            let lines = |subject| {
-                let group = why.group(subject);
-                sentences.diagnosed(&diagnosed, &group).join("\n  ")
-            };
+            let writer = StoryWriter::new(&diagnosed, &sentences);
+            let lines = |subject| writer.of_subject(subject).sentences(&sentences).join("\n  ");
             subjects.map(lines).collect()
         }
     }

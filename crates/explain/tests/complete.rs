@@ -102,12 +102,10 @@ fn no_effect_begins_before_its_cause() {
         let (run, why) = (&analysis.run, analysis.why());
         let held = |what: &What| matches!(what, What::HighWatermarkHeld { .. });
         for subject in why.subjects().iter().filter(|subject| held(&subject.what)) {
-            let gist = why.explain(subject).gist;
-            let first = gist.earlier.as_deref().unwrap_or(&gist);
-            let began = first.faults.first().map(|fault| fault.time);
+            let began = why.explain(subject).faults().map(|fault| fault.time).min();
             assert!(
                 began.is_none_or(|began| began <= subject.time),
-                "{name}: {subject:?} {first:?}"
+                "{name}: {subject:?} {began:?}"
             );
             let recorded = &run.history().partitions[usize::from(subject.partition.unwrap().0)];
             let What::HighWatermarkHeld { high_watermark, .. } = subject.what else { continue };

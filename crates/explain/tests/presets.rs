@@ -4,8 +4,8 @@ use crate::common::diagnosed;
 use expect_test::expect_file;
 use highwater_explain::Diagnosed;
 use highwater_explain::message::Sentences;
-use highwater_explain::message::figures::short_instant;
-use highwater_explain::why::Group;
+use highwater_explain::message::story::StoryWriter;
+use highwater_explain::why::references;
 use highwater_scenario::{Lang, presets};
 use std::fmt::Write as _;
 
@@ -14,13 +14,15 @@ fn output(analysis: &Diagnosed, lang: Lang) -> String {
     let (why, sentences) = (analysis.why(), Sentences::new(&analysis.run, lang));
     let mut out = String::new();
     for subject in why.subjects() {
-        let group = Group { explanation: why.explain(subject), values: Vec::new() };
-        let explanation = &group.explanation;
-        let _ = write!(out, "{}  ", short_instant(subject.time));
-        let _ = writeln!(out, "{}", sentences.diagnosed(analysis, &group).join("\n    "));
+        let explanation = why.explain(subject);
+        let section = StoryWriter::new(analysis, &sentences).of_subject(subject);
+
+        let _ = writeln!(out, "{}", section.sentences(&sentences).join("\n    "));
         let rules = explanation.rules().join(" ");
-        let pages: Vec<String> =
-            explanation.references().iter().map(|reference| reference.title()).collect();
+        let pages: Vec<String> = references(&explanation.reasons, &explanation.features)
+            .iter()
+            .map(|reference| reference.title())
+            .collect();
         let _ = writeln!(out, "    [{rules} | {}]\n", pages.join(" "));
     }
     out

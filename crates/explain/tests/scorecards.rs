@@ -139,16 +139,6 @@ at 5s pause broker 2 for 6s\nat 15s crash broker 1\nrun 40s"
 }
 
 #[test]
-fn a_count_of_isrs_is_that_of_the_whole_cluster() {
-    let script = "brokers 1..3\ntopic orders partitions=6 replication.factor=3
-topic other partitions=30 replication.factor=3\nproducer web topic=orders acks=1 rate=60/s keys=60
-at 5s crash broker 1 for 20s\nrun 40s";
-    let lines = Verdict::new(&Diagnosed::new(&finished(script)), Lang::En).story().steps.clone();
-    let lines = Vec::from_iter(lines.into_iter().map(|step| step.text));
-    assert!(lines.iter().any(|line| line.contains("rejoined 36 ISRs")), "{lines:?}");
-}
-
-#[test]
 fn no_result_depends_on_the_order_of_questions() {
     for preset in presets::all() {
         let [one, other] = [(); 2].map(|()| Diagnosed::new(&finished(preset.script())));

@@ -12,8 +12,9 @@ use story::StoryReport;
 use crate::FORMAT;
 use crate::words::Language;
 use highwater_explain::message::Sentences;
+use highwater_explain::message::story::StoryWriter;
 use highwater_explain::message::why::value;
-use highwater_explain::why::{Reason, Setting, Subject};
+use highwater_explain::why::{Reason, Setting, Subject, references, settings};
 use highwater_protocol::Time;
 use highwater_scenario::Lang;
 use serde::Serialize;
@@ -129,7 +130,7 @@ impl ExplanationReport {
         let explanation = &diagnosed.why().explain(subject);
         let Subject { time, until, fact, partition, what } = &explanation.subject;
         let partition = partition.map(|partition| sentences.names().partition(partition));
-        let links = explanation.references().into_iter();
+        let links = references(&explanation.reasons, &explanation.features).into_iter();
         let setting = |setting: &Setting| SettingReport {
             name: setting.key.to_owned(),
             value: value(setting),
@@ -142,9 +143,9 @@ impl ExplanationReport {
             fact: fact.map(|fact| fact.0),
             kind: kind::of(what),
             text: sentences.subject(&explanation.subject),
-            reason: sentences.main_reason(diagnosed, explanation),
+            reason: StoryWriter::new(diagnosed, sentences).main_reason(explanation),
             reasons: explanation.reasons.iter().map(|r| ReasonReport::new(r, sentences)).collect(),
-            settings: explanation.settings().iter().map(setting).collect(),
+            settings: settings(&explanation.reasons).iter().map(setting).collect(),
             rules: explanation.rules().into_iter().map(str::to_owned).collect(),
             links: links
                 .map(|reference| LinkReport { title: reference.title(), url: reference.url() })

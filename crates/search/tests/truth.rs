@@ -13,6 +13,7 @@ mod lives;
 mod phases;
 mod reasons;
 mod records;
+mod rows;
 mod scripts;
 mod story;
 mod subsets;

@@ -10,7 +10,7 @@ const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
 const BY_NAME: [&str; 4] = ["error", "guarantee", "harm", "word"];
 
 /// Tables whose raw templates `by_kind.rs` looks up by name.
-const BY_KIND: [&str; 3] = ["awaited", "life", "wait"];
+const BY_KIND: [&str; 4] = ["awaited", "life", "saw", "wait"];
 
 /// Tables that also get an enum with one variant per text.
 const AS_ENUM: [&str; 3] = ["group", "thing", "wanted"];

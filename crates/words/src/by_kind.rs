@@ -26,3 +26,8 @@ pub fn note(lang: Lang, kind: &str, values: Values<'_>) -> Wordings {
 pub fn stage(lang: Lang, kind: &str, values: Values<'_>) -> String {
     fill(crate::life(lang).template(kind).unwrap_or_default(), &values)
 }
+
+/// A harm that a client saw, with its amount.
+pub fn saw(lang: Lang, kind: &str, amount: &str) -> String {
+    fill(crate::saw(lang).template(kind).unwrap_or_default(), &[amount])
+}

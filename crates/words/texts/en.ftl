@@ -1063,19 +1063,9 @@ why-rack = rack { $name }
 why-racks = racks { $names }
 # $fault, $racks
 why-with-rack = { $fault } with the rest of { $racks }
-# $nodes, $time, $end, $latency, $count
-why-killed = { $nodes } was killed and restarted at { $time }
 why-the-leader = the leader
 why-leader-of = the leader of { $partition }
 why-coordinator-of = the coordinator of group { $group }
-# $broker, $role
-why-as-role = { $broker }, { $role },
-# $fault, $broker, $role
-why-with-role = { $fault } ({ $broker } was { $role })
-# $nodes, $time, $end, $latency, $count
-why-slow-consumer = { $nodes } took { $latency } for each record from { $time } on
-# $nodes, $time, $end, $latency, $count
-why-slow-consumer-until = { $nodes } took { $latency } for each record from { $time } to { $end }
 why-administrator = the administrator
 why-administrator-alone = administrator
 why-producer = producer { $name }
@@ -1229,90 +1219,6 @@ why-isr-write-failed = { $leader } could not write a new ISR of { $partition } t
 
 ## Explanations: what happened to nodes and links
 
-# $nodes, $time, $end, $latency, $count
-why-crashed = { $nodes } crashed at { $time }
-# $nodes, $time, $end, $latency, $count
-why-wiped =
-    { $count ->
-        [one] the disk of { $nodes } was replaced by an empty one at { $time }
-       *[other] the disks of { $nodes } were replaced by empty ones at { $time }
-    }
-# $nodes, $time, $end, $latency, $count
-why-lost-tail = { $nodes } lost the end of a log at { $time }
-# $nodes, $time, $end, $latency, $count
-why-log-dir-failed = a log directory of { $nodes } failed at { $time }
-# $nodes, $time, $end, $latency, $count
-why-disk-filled = other files filled a disk of { $nodes } at { $time }
-# $nodes, $time, $end, $latency, $count
-why-lost-power = { $nodes } lost power at { $time }
-# $nodes, $time, $end, $latency, $count
-why-stopped = { $nodes } began to shut down at { $time }
-# $nodes, $time, $end, $latency, $count
-why-restarted =
-    { $count ->
-        [one] { $nodes } was restarted at { $time }
-       *[other] { $nodes } were restarted at { $time }
-    }
-# $nodes, $time, $end, $latency, $count
-why-paused =
-    { $count ->
-        [one] { $nodes } was paused from { $time }
-       *[other] { $nodes } were paused from { $time }
-    }
-# $nodes, $time, $end, $latency, $count
-why-paused-until =
-    { $count ->
-        [one] { $nodes } was paused from { $time } to { $end }
-       *[other] { $nodes } were paused from { $time } to { $end }
-    }
-# $links, $time, $end, $latency, $count
-why-cut =
-    { $count ->
-        [one] the link { $links } was cut from { $time }
-       *[other] the links { $links } were cut from { $time }
-    }
-# $links, $time, $end, $latency, $count
-why-cut-until =
-    { $count ->
-        [one] the link { $links } was cut from { $time } to { $end }
-       *[other] the links { $links } were cut from { $time } to { $end }
-    }
-# $links, $time, $end, $latency, $count
-why-slowed =
-    { $count ->
-        [one] the link { $links } was slow (latency { $latency }) from { $time } on
-       *[other] the links { $links } were slow (latency { $latency }) from { $time } on
-    }
-# $links, $time, $end, $latency, $count
-why-slowed-until =
-    { $count ->
-        [one] the link { $links } was slow (latency { $latency }) from { $time } to { $end }
-       *[other] the links { $links } were slow (latency { $latency }) from { $time } to { $end }
-    }
-# $nodes, $time, $end, $latency, $count
-why-slow-disk =
-    { $count ->
-        [one] the disk of { $nodes } took { $latency } for each write from { $time } on
-       *[other] the disks of { $nodes } took { $latency } for each write from { $time } on
-    }
-# $nodes, $time, $end, $latency, $count
-why-slow-disk-until =
-    { $count ->
-        [one] the disk of { $nodes } took { $latency } for each write from { $time } to { $end }
-       *[other] the disks of { $nodes } took { $latency } for each write from { $time } to { $end }
-    }
-# $nodes, $time, $end, $factor, $count
-why-slow-broker =
-    { $count ->
-        [one] { $nodes } was { $factor } times as slow as usual from { $time } on
-       *[other] { $nodes } were { $factor } times as slow as usual from { $time } on
-    }
-# $nodes, $time, $end, $factor, $count
-why-slow-broker-until =
-    { $count ->
-        [one] { $nodes } was { $factor } times as slow as usual from { $time } to { $end }
-       *[other] { $nodes } were { $factor } times as slow as usual from { $time } to { $end }
-    }
 
 ## Explanations: where there is nothing to explain
 
@@ -1504,8 +1410,8 @@ why-from-to = from { $from } to { $to }
 why-had-by = At { $time } only { $replicas } had a complete copy; { $missing } didn't.
 # $time, $replicas
 why-had-by-all = At { $time } all replicas had a copy: { $replicas }.
-# $leader, $time, $end, $epoch
-why-elected-without = { $leader } became leader at { $time } (leader epoch { $epoch }). Its log ended at offset { $end }.
+# $leader, $end, $epoch
+why-elected-without = { $leader } became leader (leader epoch { $epoch }), with a log that ended at offset { $end }.
 why-no-elr = Without ELR (eligible.leader.replicas.version is { $value }) only ISR members can become leader, even if others have everything that is committed.
 why-only-isr-members = Before 4.0 only ISR members can become leader, even if others have everything that is committed.
 # $replica, $time, $offset
@@ -1545,8 +1451,8 @@ why-throttled = A throttle of { $rate }/s held { $broker } back.
 why-difference-unnoticed = Before 0.11 (KIP-101) a follower truncates its log by offsets alone, so it doesn't notice that the leader has other records there.
 why-difference-unnoticed-by-epochs = A follower truncates its log by leader epochs, and these did not show the difference.
 why-position-kept = The consumer went on from offset { $position }, and never read the records that the new leader had written below that.
-# $start, $time, $key, $value
-why-retention = Retention deleted the records below offset { $start } at { $time }: { $key } is { $value }.
+# $start, $key, $value
+why-retention = Retention deleted the records below offset { $start }: { $key } is { $value }.
 # $replica, $leader, $own-end, $start
 why-behind-log-start = The log of { $replica } ended at offset { $own-end }, and that of { $leader } began only at { $start }. So { $replica } deleted its log and started anew there.
 # $node, $offset
@@ -1870,81 +1776,12 @@ why-act-grow-topic = The administrator grows topic { $topic } to { $count } part
 why-act-ignored = No effect: { $action }
 why-act-start-waits = { $node } will start again as soon as it has stopped
 why-act-everything = all partitions
-
-## Explanations: the reason in one sentence
-
-# $cause, $effect
-gist-so = { $cause }, so { $effect }
-# $first, $second
-gist-and-so = { $first }, and { $second }
-gist-it = it
-gist-they = they
-# $leader, $time, $count
-gist-led-without =
-    { $count ->
-        [one] { $leader } became leader at { $time } without it
-       *[other] { $leader } became leader at { $time } without them
-    }
-# $leader, $time, $count
-gist-led-unclean =
-    { $count ->
-        [one] an unclean election made { $leader } leader at { $time } without it
-       *[other] an unclean election made { $leader } leader at { $time } without them
-    }
-gist-unflushed =
-    { $count ->
-        [one] the record was not yet flushed to disk
-       *[other] the records were not yet flushed to disk
-    }
-# $holders, $lacking, $count
-gist-depends-on-election =
-    { $count ->
-        [one] the record is kept if the next leader is { $holders }, but can be lost if it is { $lacking }
-       *[other] the records are kept if the next leader is { $holders }, but can be lost if it is { $lacking }
-    }
-# $holders, $lacking, $count
-gist-depends-on-operator =
-    { $count ->
-        [one] the record is kept only if an operator elects { $holders }, which is out of sync, before { $lacking } becomes leader
-       *[other] the records are kept only if an operator elects { $holders }, which is out of sync, before { $lacking } becomes leader
-    }
-# $holders, $lacking, $count
-gist-depends-on-delivery =
-    { $count ->
-        [one] the record is still in transit, and is lost unless it reaches a leader
-       *[other] the records are still in transit, and are lost unless they reach a leader
-    }
-gist-no-controller = no leader could be elected and no ISR changed
-# $count, $all
-gist-no-majority = the controllers lost their majority ({ $count } of { $all } left) and could not elect a leader or change an ISR
-gist-no-active-controller = no controller had a majority to elect a leader or change an ISR
-gist-first-eligible = { $leader } was the next eligible replica
-gist-nobody-in-sync = no in-sync replica was left
-# $replicas, $time, $count
-gist-only-out-of-sync =
-    { $count ->
-        [one] no in-sync replica was left: { $replicas } was running, but out of sync
-       *[other] no in-sync replica was left: { $replicas } were running, but out of sync
-    }
-# $replicas, $limit, $count
-gist-fell-behind = { $replicas } had not caught up for more than { $limit } (replica.lag.time.max.ms)
-# $replicas, $time, $count
-gist-caught-up =
-    { $count ->
-        [one] { $replicas } has now caught up with the leader
-       *[other] { $replicas } have now caught up with the leader
-    }
-# $replica, $time
-gist-caught-up-since-start = { $replica } was started at { $time }, and has now caught up with the leader
-# $replica, $count, $limit
-gist-too-far-behind = { $replica } was { $count } records behind the leader, and replica.lag.max.messages is { $limit }
-gist-last-known-leader = no in-sync replica was left, and { $leader } was the last known leader
-# $broker, $time, $length
-gist-silent = the session of { $broker } ended, { $length } after its last heartbeat at { $time }
-gist-old-session = { $broker } still had an earlier session, which had not expired
-gist-truncates-to-high-watermark = before Kafka 0.11 a follower of a new leader truncates its log to its own high watermark
-# $position, $end
-gist-below-position = the new leader's log ended at offset { $end }, below the consumer's position ({ $position })
+# $holders, $lacking
+why-depends-on-election = The records are kept if the next leader is { $holders }, but can be lost if it is { $lacking }.
+# $holders, $lacking
+why-depends-on-operator = The records are kept only if an operator elects { $holders }, which is out of sync, before { $lacking } becomes leader.
+why-depends-on-delivery = The records are still in transit, and are lost unless they reach a leader.
+why-nothing-could-change = No leader could be elected, and no ISR changed.
 
 ## Causes that trials have confirmed
 
@@ -2419,8 +2256,8 @@ verdict-read-outage = consumer { $name } got nothing { $length }, although recor
 verdict-read-outage-in = consumer { $name } got nothing from { $partitions } { $length }, although records were waiting
 # $length, $from
 verdict-for-the-rest = for { $length }, from { $from } to the end of the run
-# $length, $run, $count
-verdict-for-often = for { $length } of { $run }, in { $count } outages
+# $length, $count
+verdict-for-often = { $count } times, for { $length } in all
 verdict-for-up-to = for up to { $length }
 verdict-for-up-to-the-end = for up to { $length }, and had not resumed when the run ended
 verdict-for-up-to-in-all = for up to { $length } in all
@@ -2545,6 +2382,7 @@ verdict-for-so-long = for { $length }
 verdict-for-the-last = for the last { $length }
 # $count, $all
 verdict-some-partitions = { $count } of { $all } partitions
+verdict-for-twice = twice, for { $length } in all
 
 ## Summary of a run in the terminal
 
@@ -2727,20 +2565,20 @@ account-lagging-in =
 
 # $node, $library
 account-client = { $node } ({ $library })
-# $node, $time, $partition, $from, $to
-account-commits-lost = { $node } became the coordinator at { $time }. Its replica of { $partition } lacked the last commits, so it had { $to } as the committed offset instead of { $from }.
-# $node, $time, $partition
-account-all-commits-lost = { $node } became the coordinator at { $time }. Its replica of { $partition } had none of these commits.
-# $node, $time, $error
-account-commit-failed = A commit of { $node } failed at { $time } with { $error }.
-# $node, $time, $key, $timeout
-account-session-timed-out = The coordinator removed { $node } from the group at { $time }, after { $key } ({ $timeout }) without a heartbeat.
-# $node, $time, $timeout
-account-missed-rebalance = The coordinator removed { $node } from the group at { $time }. It had not taken part in a rebalance within max.poll.interval.ms ({ $timeout }).
+# $node, $partition, $from, $to
+account-commits-lost = { $node } became the coordinator. Its replica of { $partition } lacked the last commits, so it had { $to } as the committed offset instead of { $from }.
+# $node, $partition
+account-all-commits-lost = { $node } became the coordinator. Its replica of { $partition } had none of these commits.
+# $node, $error
+account-commit-failed = A commit of { $node } failed with { $error }.
+# $node, $key, $timeout
+account-session-timed-out = The coordinator removed { $node } from the group, after { $key } ({ $timeout }) without a heartbeat.
+# $node, $timeout
+account-missed-rebalance = The coordinator removed { $node } from the group. It had not taken part in a rebalance within max.poll.interval.ms ({ $timeout }).
 account-instance-taken = Another consumer joined with the group.instance.id of { $node }, and took its place. Each member needs its own id.
 account-instance-in-use = The group.instance.id of { $node } was still in use. With group.protocol=consumer, an id is free only after its member has closed or its session has expired.
-# $node, $time, $timeout, $records
-account-poll-timed-out = { $node } left the group at { $time }, after max.poll.interval.ms ({ $timeout }) without a poll. A poll returns up to max.poll.records ({ $records }).
+# $node, $timeout, $records
+account-poll-timed-out = { $node } left the group, after max.poll.interval.ms ({ $timeout }) without a poll. A poll returns up to max.poll.records ({ $records }).
 account-rebalancing = The group was rebalancing from { $since } on.
 # $since, $until
 account-rebalanced = The group was rebalancing from { $since } to { $until }.
@@ -2752,23 +2590,23 @@ account-commits-after-poll = { $node } commits its offsets only after it has pro
 account-commits-on-request = { $node } commits its offsets only when the script says so.
 account-commits-first = { $node } commits a record's offset before it processes the record.
 account-commits-in-background = { $node } commits offsets by a timer, also those of records that the application still works on.
-# $node, $time, $offset
-account-resumed = At { $time } { $node } continued at the group's committed offset, { $offset }.
-# $node, $time, $offset, $earlier
-account-resumed-below = At { $time } { $node } continued at the group's committed offset, { $offset }, although { $earlier } had got further.
-# $node, $time, $offset
-account-resumed-below-itself = At { $time } { $node } continued at the group's committed offset, { $offset }, although it had got further before.
+# $node, $offset
+account-resumed = { $node } continued at the group's committed offset, { $offset }.
+# $node, $offset, $earlier
+account-resumed-below = { $node } continued at the group's committed offset, { $offset }, although { $earlier } had got further.
+# $node, $offset
+account-resumed-below-itself = { $node } continued at the group's committed offset, { $offset }, although it had got further before.
 # $node, $successor
 account-worked-on = { $node } went on processing the partition, although the group had given it to { $successor }.
-# $node, $time, $offset, $policy
-account-no-offset = The group had no committed offset, and auto.offset.reset is { $policy }. So at { $time } { $node } started at offset { $offset }.
+# $node, $offset, $policy
+account-no-offset = The group had no committed offset, and auto.offset.reset is { $policy }. So { $node } started at offset { $offset }.
 account-no-offset-fails = The group had no committed offset, and auto.offset.reset is none. So { $node } had nowhere to start.
-# $node, $time, $from, $to, $policy
-account-reset = Offset { $from } was not in the log, and auto.offset.reset is { $policy }. So at { $time } { $node } went to offset { $to }.
-# $node, $time, $from, $to
-account-reset-to-start = Offset { $from } was not in the log. So at { $time } { $node } went to its start, offset { $to }, as this library always does.
-# $node, $time, $end
-account-shorter-log = { $node } became leader at { $time } with a log that ended at offset { $end }, without records that the group has read.
+# $node, $from, $to, $policy
+account-reset = Offset { $from } was not in the log, and auto.offset.reset is { $policy }. So { $node } went to offset { $to }.
+# $node, $from, $to
+account-reset-to-start = Offset { $from } was not in the log. So { $node } went to its start, offset { $to }, as this library always does.
+# $node, $end
+account-shorter-log = { $node } became leader with a log that ended at offset { $end }, without records that the group has read.
 account-not-in-any-log = No replica that can still become leader has those records.
 account-without-epoch = { $node } couldn't notice that the log had changed below the committed offset: that offset has no leader epoch, or its library ignores it.
 account-unchecked = { $node } doesn't check leader epochs, so it couldn't notice that the log had changed below its position.
@@ -3007,10 +2845,9 @@ txn-within = in { $partition }, { $said }
 txn-sum = transactions: { $committed } of { $begun } committed
 # $written, $again, $missing
 txn-sum-output = { $written } in the output ({ $again } more than once, { $missing } missing)
-# $node, $time, $partition
-txn-state-lost = { $node } became the coordinator at { $time }, without the newest records of { $partition }.
-# $node, $time
-txn-marker-lost = { $node } became leader at { $time } with the transaction's records, but without its marker.
+# $node, $partition
+txn-state-lost = { $node } became the coordinator, without the newest records of { $partition }.
+txn-marker-lost = { $node } became leader with the transaction's records, but without its marker.
 # $setting, $libraries
 txn-borrowed = For { $setting }, this result rests on the Java client's behaviour. It wasn't checked against { $libraries }.
 # $name, $call, $time
@@ -3019,31 +2856,29 @@ txn-call-timed-out = producer { $name } got a TimeoutException from { $call } at
 txn-committed-anyway = { $clause }, and the transaction was committed all the same, at { $time }
 # $name, $time
 txn-commit-waits = the commit that producer { $name } began at { $time } had not ended when the run did
-# $time, $library
-txn-stops-at-gap = At { $time } the leader lacked records that had been acknowledged. For { $library } that is fatal: every later send fails.
-txn-poll-dropped = The producer was fenced at { $time }. Spring went on with a new one, and didn't seek back to the inputs of that poll.
+txn-stops-at-gap = The leader lacked records that had been acknowledged. For { $library } that is fatal: every later send fails.
+txn-poll-dropped = The producer was fenced. Spring went on with a new one, and didn't seek back to the inputs of that poll.
 txn-per-poll = The member waits for a transaction's commit after each poll (max.poll.records={ $records }).
 txn-unstable = Here { $library } doesn't wait for offsets in an open transaction (KIP-447), so a new member can start before them.
 txn-unfenced = The library { $library } sends a transaction's offsets without the member's generation (KIP-447), so a member that was replaced can still commit.
 txn-unfiltered = The library { $library } hands aborted records and markers to the application, even with read_committed.
-# $time, $partition, $node
-txn-marker-skipped = At { $time }, { $partition } had no leader. The coordinator, { $node }, took it for deleted and skipped its marker, as Kafka 4.3 and 4.4 do (KAFKA-20734).
+# $partition, $node
+txn-marker-skipped = { $partition } had no leader. The coordinator, { $node }, took it for deleted and skipped its marker, as Kafka 4.3 and 4.4 do (KAFKA-20734).
 txn-no-marker-comes = The coordinator has no such transaction open, so no timeout ends it, and no marker comes.
 txn-next-committed = The producer's next marker in that partition was a commit, and it decided these records too.
 txn-next-aborted = The producer's next marker in that partition was an abort, and it decided these records too.
-txn-late-commit = At { $time } a late commit of an earlier transaction reached the coordinator. Both had the same producer epoch, so it committed this one.
-txn-late-abort = At { $time } a late abort of an earlier transaction reached the coordinator. Both had the same producer epoch, so it aborted this one.
-txn-late-write = The leader appended the records at { $time }, after their transaction had ended.
-# $time, $timeout
-txn-timed-out = The coordinator aborted the transaction at { $time }, when it had been open for longer than transaction.timeout.ms ({ $timeout }). That raises the producer's epoch, so the transaction's later writes and its commit are refused.
-txn-taken-over = At { $time } another process claimed the transactional.id. That aborts the open transaction, and fences the old producer.
-# $node, $time, $error
-txn-failed = { $node } got { $error } at { $time }, and could not go on with its transaction.
+txn-late-commit = A late commit of an earlier transaction reached the coordinator. Both had the same producer epoch, so it committed this one.
+txn-late-abort = A late abort of an earlier transaction reached the coordinator. Both had the same producer epoch, so it aborted this one.
+txn-late-write = The leader appended the records, after their transaction had ended.
+txn-timed-out = The coordinator aborted the transaction, when it had been open for longer than transaction.timeout.ms ({ $timeout }). That raises the producer's epoch, so the transaction's later writes and its commit are refused.
+txn-taken-over = Another process claimed the transactional.id. That aborts the open transaction, and fences the old producer.
+# $node, $error
+txn-failed = { $node } got { $error }, and could not go on with its transaction.
 txn-reads-uncommitted = With isolation.level=read_uncommitted, a consumer gets every record, whatever becomes of its transaction.
-txn-no-rewind = A transaction was aborted at { $time }. An abort doesn't move the consumer back, and the application didn't either, so its next commit went past those inputs.
+txn-no-rewind = A transaction was aborted. An abort doesn't move the consumer back, and the application didn't either, so its next commit went past those inputs.
 txn-offsets-apart = The group writes its output and commits its offsets in two steps, so one can succeed without the other.
-# $node, $time, $count
-txn-overtaken = At { $time }, { $node } had to send a batch again, and a later one got into the log first. Without idempotence, and with up to { $count } requests in flight, nothing keeps their order.
+# $node, $count
+txn-overtaken = { $node } had to send a batch again, and a later one got into the log first. Without idempotence, and with up to { $count } requests in flight, nothing keeps their order.
 # $node, $partition, $offset
 txn-ev-passed-over = { $node } passes markers or aborted records in { $partition }, up to offset { $offset }
 # $node, $partition
@@ -3243,12 +3078,6 @@ chart-held-minimum = too few replicas
 chart-held-client = { $client } waits for { $brokers }
     .short = waits for { $brokers }
 chart-held-nodes = waits for { $brokers }
-chart-held-session = waits for the session of { $brokers }
-    .short = session of { $brokers }
-    .shorter = session
-chart-held-cut-leader = the leader is cut off
-    .short = leader cut off
-    .shorter = cut off
 chart-held-leader = no working leader
     .short = no leader
 chart-refuses-writes = below the minimum: refuses acks=all
@@ -6146,7 +5975,7 @@ wait-internal-topic = { $who } found no coordinator: the cluster has fewer broke
 # $who, $whom, $partition, $detail, $count
 wait-member-session = The coordinator waited for the session of { $whom } to expire.
 # $who, $whom, $partition, $detail, $count
-wait-old-member-session = { $whom } had come back as a new member, and the coordinator waited for the old member's session to expire.
+wait-old-member-session = { $whom } had come back as a new member, but the old member still had the partitions.
 # $who, $whom, $partition, $detail, $count
 wait-rebalance = The group's rebalance waited for { $whom }.
 # $who, $whom, $partition, $detail, $count
@@ -6154,7 +5983,7 @@ wait-initial-rebalance = The group had been empty, so the coordinator waited for
 # $who, $whom, $partition, $detail, $count
 wait-heartbeat = { $who } could learn of the change only with the next heartbeat.
 # $who, $whom, $partition, $detail, $count
-wait-processing = { $who } was still processing the records of its last poll.
+wait-processing = { $who } was still processing earlier records.
 # $who, $whom, $partition, $detail, $count
 wait-output = { $who } waited for its producer.
 # $who, $whom, $partition, $detail, $count
@@ -6362,8 +6191,8 @@ life-first-written =
 # $who, $whom, $partition, $detail, $count
 life-written-again =
     { $count ->
-        [one] { $who } wrote { $count } more copy.
-       *[other] { $who } wrote { $count } more copies.
+        [one] { $who } wrote { $count } duplicate record for { $whom }.
+       *[other] { $who } wrote { $count } duplicate records for { $whom }.
     }
 # $who, $whom, $partition, $detail, $count
 life-written-late =
@@ -6428,8 +6257,8 @@ life-truncated =
 # $who, $whom, $partition, $detail, $count
 life-unflushed =
     { $count ->
-        [one] { $who } had not flushed { $count } record, and lost it.
-       *[other] { $who } had not flushed { $count } records, and lost them.
+        [one] { $who } lost power before flushing { $count } record.
+       *[other] { $who } lost power before flushing { $count } records.
     }
 # $who, $whom, $partition, $detail, $count
 life-disk-lost =
@@ -7158,8 +6987,7 @@ reason-no-wait =
         [one] { $acks } doesn't wait for followers
        *[other] { $acks } don't wait for followers
     }
-reason-never-sent = With acks=0 the producer waits for no response, and no leader ever wrote these.
-reason-never-arrived = { $fault }, and with acks=0 the producer doesn't notice that records never arrive.
+reason-never-sent = With acks=0 the producer doesn't notice that records never arrive.
 # $brokers, $what, $leader, $rule
 reason-only-had = Only { $brokers } had { $what }, and { $leader } became leader: { $rule }.
 # $broker, $what, $rule
@@ -7186,13 +7014,6 @@ reason-written-anyway =
     }
 # $limit, $owner
 reason-too-large = The records exceed { $limit }, which { $owner } enforces.
-reason-died = { $producer } ended before the responses came.
-# $producer, $error, $limit
-reason-no-retry = { $producer } got { $error }, and had no attempt left: { $limit }.
-# $producer, $limit
-reason-timed-out = { $producer } gave up after { $limit }.
-# $producer, $error
-reason-refused = { $producer } got { $error }, which it doesn't retry.
 # $limit, $consumer
 reason-retention = { $limit } deleted records before { $consumer } had read them.
 reason-latest = auto.offset.reset=latest skipped the rest too.
@@ -7259,180 +7080,47 @@ reason-asked-for = { $broker } became leader again because the administrator ask
 # $broker, $timer
 reason-periodic-check = { $broker } became leader again only at the controller's periodic check: { $timer }.
 reason-moved = The reassignment finished only after { $brokers } had copied the log and joined the ISR.
-# $brokers, $count
-reason-disks-full =
-    { $count ->
-        [one] The disk of { $brokers } filled up, and a full disk takes its replicas offline.
-       *[other] The disks of { $brokers } filled up, and a full disk takes its replicas offline.
-    }
-# $broker, $size
-reason-recovery = After an unclean stop, { $broker } had to reread { $size } of logs.
-reason-recovery-again = It was killed meanwhile, and started over.
-# $rate, $broker
-reason-leader-throttle = leader.replication.throttled.rate ({ $rate }/s) also counts in-sync followers, which leaves too little for { $broker }.
-# $rate, $broker
-reason-follower-throttle = follower.replication.throttled.rate ({ $rate }/s) is too low for { $broker } to catch up in time.
-reason-no-majority = The { $count } controllers had lost their majority, so no leader and no ISR could change.
-reason-no-controller = Without { $controller }, no leader and no ISR could change.
 reason-of-offsets = The group's offsets are in { $partition }.
 reason-of-transactions = The transaction's state is in { $partition }.
-reason-behind-transaction = An open transaction blocked read_committed.
-reason-keys = A key never goes to another partition.
 reason-stays-leader = A client's trouble starts no election.
-reason-too-few-brokers = There is no coordinator: { $key } asks for more replicas than the cluster has brokers.
-reason-one-replica = { $partition } has only one replica.
-# $partition, $count, $minimum
-reason-below-minimum =
-    { $count ->
-        [one] { $partition } has only { $count } replica, fewer than { $minimum }.
-       *[other] { $partition } has only { $count } replicas, fewer than { $minimum }.
-    }
-# $partition, $count, $minimum
-reason-no-spare = { $partition } has { $count } replicas, and needs all of them for { $minimum }.
-# $stopped, $missing, $left
-reason-hurried = { $stopped } was stopped before { $missing } was back in the ISR, which left { $left }.
-reason-hurried-roll = Each broker was restarted before the last was back in the ISR, which left { $left }.
-# $count, $minimum
-reason-too-few =
-    { $count ->
-        [one] Only { $count } replica was in sync, fewer than { $minimum }.
-       *[other] Only { $count } replicas were in sync, fewer than { $minimum }.
-    }
-reason-only-eligible = Only { $brokers } could be elected.
-reason-only-in-sync = Only { $brokers } could be elected: the running replicas were out of sync.
-reason-waits-for-isr = The leader commits nothing until every in-sync replica has it.
-reason-cannot-catch-up = That kept the follower from catching up.
-# $client, $broker
-reason-dead-connection = A power failure closes no connections, so { $client } kept waiting for { $broker }.
-reason-backoff = { $client } backed off between its attempts.
-# $client, $broker
-reason-old-leader = { $client } kept waiting for { $broker }, the former leader.
-reason-leader-role = leader
-reason-follower-role = in the ISR
-reason-either-role = leader or in the ISR
-reason-and-then = { $fault }, and
-reason-no-handover = With controlled.shutdown.enable=false, a stop is like a crash.
-# $who, $role, $timer, $count
-reason-stayed-until =
-    { $count ->
-        [one] { $who } stayed { $role } until its session expired: { $timer }.
-       *[other] { $who } stayed { $role } until their sessions expired: { $timer }.
-    }
-# $who, $role
-reason-stayed = { $who } stayed { $role }.
-# $who, $timer, $count
-reason-new-session = { $who } got a whole new session from the controller that took over: { $timer }.
-# $who, $timer
-reason-old-session = { $who } could not register again until the old session had expired: { $timer }.
-reason-watermark = the high watermark
-# $waiter, $brokers, $timer, $count
-reason-follower-left =
-    { $count ->
-        [one] { $waiter } waited for { $brokers } until it left the ISR: { $timer }.
-       *[other] { $waiter } waited for { $brokers } until they left the ISR: { $timer }.
-    }
-# $waiter, $brokers
-reason-follower = { $waiter } waited for { $brokers }, still in the ISR.
-# $producer, $timer
-reason-open-until = An open transaction of { $producer } blocked read_committed until { $timer } aborted it.
-reason-open-transaction = read_committed reads no further than an open transaction, and { $producer } had one.
+# $stopped, $missing
+reason-hurried = { $stopped } had been stopped while { $missing } was out of the ISR.
 # $problem, $count
 reason-but-copies =
     { $count ->
         [one] { $problem }. No acknowledged record was lost, but { $count } was written twice.
        *[other] { $problem }. No acknowledged record was lost, but { $count } were written twice.
     }
-reason-of-the-copies = The duplicates have their own reason.
-reason-no-room = Retention freed no room in time.
 reason-timeout-refused = Its transaction.timeout.ms exceeds the brokers' transaction.max.timeout.ms.
-reason-stuck-then = The group's commits were stuck when { $fault }, so it went back to an old offset.
 reason-the-leader = the leader
-# $producer, $limit
-reason-no-metadata = { $producer } had no metadata for the topic within { $limit }.
 # $producers, $timer
 reason-sent-again-after = The leader reported a timeout after { $timer }, but kept the records, and { $producers } retried without idempotence.
 reason-no-epoch = The committed offset has no leader epoch, so the group didn't notice.
-# $fault, $states
-reason-meanwhile = { $fault } while { $states }
-# $nodes, $count
-reason-was-down =
-    { $count ->
-        [one] { $nodes } was down
-       *[other] { $nodes } were down
-    }
-# $rule, $end
-reason-until = { $rule }, until { $end }.
-reason-lasted = That lasted until { $end }.
-reason-ran-out = { $timer } ran out
-reason-returned = { $nodes } returned
-reason-resumed = { $nodes } resumed
-reason-link-repaired = the link was repaired
-reason-repaired = { $nodes } was repaired
-reason-caught-up = { $brokers } had caught up
-reason-run-ended = the run ended
-reason-recent-follower = { $brokers } had left the ISR, but still held the high watermark back.
-# $partition, $count
-reason-all-down = All { $count } replicas of { $partition } were down.
-reason-both-down = Both replicas of { $partition } were down.
-# $stopped, $left
-reason-hurried-move = { $stopped } was stopped before the reassignment had finished, which left { $left }.
-reason-static-member = A static member keeps its partitions while it is away, so nobody read them.
-reason-member-kept = { $member } kept its partitions.
-# $who, $timer
-reason-member-kept-until = { $who } kept its partitions until its session expired: { $timer }.
-# $member, $timer
-reason-old-member = { $member } came back as a new member, so the group waited for the old session to expire: { $timer }.
 # $problem, $count
 reason-but-outputs =
     { $count ->
         [one] { $problem }. No acknowledged record was lost, but { $count } output was written twice.
        *[other] { $problem }. No acknowledged record was lost, but { $count } outputs were written twice.
     }
-# $count, $reason
-reason-often = It happened { $count } times. For example: { $reason }
-reason-no-zookeeper = Without ZooKeeper there was no controller to elect a leader.
 reason-no-change = No leader and no ISR changed.
-# $fault, $time
-reason-at = { $fault } at { $time }
-reason-again =
-    { $count ->
-        [one] The same happened once more.
-       *[other] The same happened { $count } more times.
-    }
 reason-and-exactly-once = { $problem }. No acknowledged record was lost, and each output was written exactly once.
 reason-and-no-repeats = { $problem }. No acknowledged record was lost, and none was processed twice.
 reason-and-committed = { $problem }. No acknowledged record was lost, and every committed transaction is intact.
-reason-one-by-default = { $partition } has only one replica, which is Kafka's default.
-reason-left-too-few = fewer replicas than { $minimum }
-reason-left-none = no replica that could lead
-reason-new-watermark = the high watermark of { $leader }, the new leader,
 reason-longest-log = Here the replica with the longest log is elected, which no Kafka does.
 reason-same-offsets = New records took offsets that the reader had already passed.
 reason-crashed-before-commit = It crashed before its next commit.
+reason-not-committed = So the group couldn't commit its work, and did it again.
+# $partition, $count
+reason-few-replicas =
+    { $count ->
+        [one] { $partition } has only { $count } replica.
+       *[other] { $partition } has only { $count } replicas.
+    }
 
 ## The steps of a story: clauses without their time and full stop
 
-step-left-out =
-    { $count ->
-        [one] { $count } more event left out.
-       *[other] { $count } more events left out.
-    }
 step-clients = { $count } clients
 step-group = group { $name }
-step-commits-of = the commits of group { $name }
-step-operation = the operation
-# $clients, $partitions
-step-in-partitions = { $clients } ({ $partitions })
-# $event, $count
-step-times = { $event }, { $count } times
-# $event, $times
-step-again = { $event } (again at { $times })
-# $event, $count, $last
-step-often = { $event } ({ $count } times, until { $last })
-# $event, $length
-step-for-so-long = { $event } for { $length }
-# $event, $length, $count
-step-every = { $event }, and again every { $length }: { $count } times in all
 step-crashed = { $nodes } crashed
 step-lost-power = { $nodes } lost power
 step-shut-down = { $nodes } shut down
@@ -7454,130 +7142,330 @@ step-cut =
         [one] the link { $links } was cut
        *[other] the links { $links } were cut
     }
-# $links, $count
+# $links, $latency, $count
 step-slowed =
     { $count ->
-        [one] the link { $links } was slow
-       *[other] the links { $links } were slow
+        [one] the link { $links } had a latency of { $latency }
+       *[other] the links { $links } had a latency of { $latency }
     }
-# $nodes, $count
+# $nodes, $latency, $count
 step-slow-disk =
     { $count ->
-        [one] the disk of { $nodes } was slow
-       *[other] the disks of { $nodes } were slow
+        [one] the disk of { $nodes } took { $latency } for each write
+       *[other] the disks of { $nodes } took { $latency } for each write
     }
-# $nodes, $count
+# $nodes, $factor, $count
 step-slow-broker =
     { $count ->
-        [one] { $nodes } was slow
-       *[other] { $nodes } were slow
+        [one] { $nodes } was { $factor } times as slow as usual
+       *[other] { $nodes } were { $factor } times as slow as usual
     }
 step-roll = { $count } brokers restarted in turn
-step-request = the administrator ran `{ $action }`
-step-action = the script had `{ $action }`
-# $clients, $brokers, $count
-step-until-expired =
-    { $count ->
-        [one] { $clients } waited for the session of { $brokers } to expire
-       *[other] { $clients } waited for the sessions of { $brokers } to expire
-    }
-# $clients, $nodes
-step-waited-for = { $clients } waited for { $nodes }
-# $clients, $brokers
-step-waited-for-copy = { $clients } waited for { $brokers } to copy a write
-step-no-leader = { $clients } waited for a leader
-step-no-coordinator = { $clients } found no coordinator
-# $clients, $minimum
-step-below-minimum = fewer replicas than { $minimum } were in sync, which held up { $clients }
-step-no-controller = { $clients } waited for a controller
-# $clients, $brokers
-step-recovery = { $clients } waited for { $brokers } to recover its logs
-step-throttle = a throttle held up { $clients }
-step-rebalance = { $clients } waited for a rebalance
-# $clients, $broker
-step-old-leader = { $clients } waited for { $broker }, the former leader
-# $clients, $broker
-step-dead-connection = { $clients } waited on a dead connection to { $broker }
-step-open-transaction = { $clients } waited for an open transaction
-step-stopped = { $clients } made no progress
-step-slowed-down = { $clients } had to wait
-step-unknown = Highwater can't tell what held up { $clients }
-step-leaderless = no leader was left for { $partitions }
-step-elected = { $broker } became leader
-# $brokers, $partitions
-step-elected-for = { $brokers } took over { $partitions }
-# $brokers, $partitions
-step-elected-unclean = { $brokers } took over { $partitions } in an unclean election
-# $brokers, $isr
-step-left = { $brokers } left the ISR, which is now { $isr }
-# $brokers, $partition
-step-left-one = { $brokers } left the ISR of { $partition }
-# $brokers, $count
-step-left-several = { $brokers } left { $count } ISRs
-# $brokers, $isr
-step-joined = { $brokers } joined the ISR, which is now { $isr }
-# $brokers, $partition
-step-joined-one = { $brokers } joined the ISR of { $partition }
-# $brokers, $count
-step-joined-several = { $brokers } joined { $count } ISRs
-step-expired = retention deleted the records below offset { $offset }
-# $broker, $offset
-step-shorter-log = { $broker } became leader, with a log that ended at offset { $offset }
-step-member-removed = the coordinator removed { $member } from the group
-step-member-left = { $member } left the group, while still at work on its poll
-# $member, $offset
-step-resumed = { $member } continued at offset { $offset }
-# $broker, $now, $before
-step-commits-lost = { $broker } became coordinator, with committed offset { $now } instead of { $before }
-step-all-commits-lost = { $broker } became coordinator, without any committed offset
-# $member, $error
-step-commit-failed = a commit of { $member } failed with { $error }
-step-timed-out = the coordinator aborted the transaction
-step-taken-over = another producer took over the transactional.id
-# $producer, $error
-step-got = { $producer } got { $error }
-step-late-request = a late request arrived, and took effect
-step-marker-skipped = the coordinator skipped the marker
-step-marker-lost = { $broker } became leader without the marker
-step-aborted = a transaction was aborted
 # $first, $next
 step-and = { $first }, and { $next }
-# $clients, $partition
-step-no-leader-of = { $clients } waited for { $partition } to get a leader
 # $count, $racks
 step-roll-by-rack = { $count } brokers restarted, in { $racks } racks
-# $event, $count, $length
-step-in-all = { $event }: { $count } times, { $length } in all
-# $clients, $brokers, $role
-step-still = { $clients } waited for { $brokers }, still { $role }
-# $clients, $members
-step-static-member = { $clients } waited for { $members }, a static member
-step-no-member = no member was reading for { $clients }
-# $brokers, $isr
-step-rejoined = { $brokers } rejoined the ISR, which is now { $isr }
-# $brokers, $partition
-step-rejoined-one = { $brokers } rejoined the ISR of { $partition }
-# $brokers, $count
-step-rejoined-several = { $brokers } rejoined { $count } ISRs
-step-once-more = { $event }, once more
-step-skipped =
-    { $count ->
-        [one] the group skipped { $count } record
-       *[other] the group skipped { $count } records
+# $nodes, $latency
+step-slow-consumer = { $nodes } took { $latency } for each record
+# $fault, $time
+step-at = { $fault } at { $time }
+# $fault, $time
+step-since = { $fault } from { $time } on
+# $fault, $time, $end
+step-from-to = { $fault } from { $time } to { $end }
+
+## What a client saw, by the name of the harm
+
+# $amount
+saw-lost =
+    { $amount ->
+        [one] { $amount } record lost
+       *[other] { $amount } records lost
     }
-step-repeated =
-    { $count ->
-        [one] the group processed { $count } record again
-       *[other] the group processed { $count } records again
+# $amount
+saw-skipped =
+    { $amount ->
+        [one] { $amount } record skipped
+       *[other] { $amount } records skipped
     }
-# $event, $count
-step-in-rounds = { $event }, on { $count } occasions
-step-processing = { $clients } worked through a backlog
-step-too-large = the records of { $clients } were too large
-step-cut-off = a cut link held up { $clients }
-step-the-roll = the rolling restart
-step-the-reassignment = the reassignment
-step-next-check = { $clients } waited for the leader to check its high watermark again
+# $amount
+saw-unwritten =
+    { $amount ->
+        [one] { $amount } input missing from the output
+       *[other] { $amount } inputs missing from the output
+    }
+# $amount
+saw-exposed =
+    { $amount ->
+        [one] { $amount } record wrongly visible
+       *[other] { $amount } records wrongly visible
+    }
+# $amount
+saw-at-risk =
+    { $amount ->
+        [one] { $amount } record at risk
+       *[other] { $amount } records at risk
+    }
+# $amount
+saw-hanging =
+    { $amount ->
+        [one] { $amount } record in a hanging transaction
+       *[other] { $amount } records in a hanging transaction
+    }
+# $amount
+saw-never-read = never began to read
+# $amount
+saw-diverged = the replicas have diverged
+# $amount
+saw-duplicated =
+    { $amount ->
+        [one] { $amount } duplicate record written
+       *[other] { $amount } duplicate records written
+    }
+# $amount
+saw-written-again =
+    { $amount ->
+        [one] { $amount } input in the output more than once
+       *[other] { $amount } inputs in the output more than once
+    }
+# $amount
+saw-reordered =
+    { $amount ->
+        [one] { $amount } record out of order
+       *[other] { $amount } records out of order
+    }
+# $amount
+saw-missed =
+    { $amount ->
+        [one] { $amount } record missed
+       *[other] { $amount } records missed
+    }
+# $amount
+saw-member-failed = a member stopped with an error
+# $amount
+saw-looping = stuck in a loop
+# $amount
+saw-producer-failed = stopped with a fatal error
+# $amount
+saw-repeated =
+    { $amount ->
+        [one] { $amount } record processed again
+       *[other] { $amount } records processed again
+    }
+# $amount
+saw-processed-out-of-order =
+    { $amount ->
+        [one] { $amount } record processed out of order
+       *[other] { $amount } records processed out of order
+    }
+# $amount
+saw-failed =
+    { $amount ->
+        [one] { $amount } write failed
+       *[other] { $amount } writes failed
+    }
+# $amount
+saw-writes = no writes for { $amount }
+# $amount
+saw-reads = no reads for { $amount }
+# $amount
+saw-idle = stalled for { $amount }
+# $amount
+saw-read-aborted =
+    { $amount ->
+        [one] { $amount } aborted record was read
+       *[other] { $amount } aborted records were read
+    }
+# $amount
+saw-aborted =
+    { $amount ->
+        [one] { $amount } record aborted
+       *[other] { $amount } records aborted
+    }
+# $amount
+saw-offset-went-back = a committed offset went back
+# $amount
+saw-offset-beyond-end = a committed offset is beyond the log end
+# $amount
+saw-slow = slow writes for { $amount }
+# $amount
+saw-commits-stuck = couldn't commit for { $amount }
+# $amount
+saw-behind =
+    { $amount ->
+        [one] { $amount } record read late
+       *[other] { $amount } records read late
+    }
+# $amount
+saw-lagging =
+    { $amount ->
+        [one] { $amount } record read late
+       *[other] { $amount } records read late
+    }
+# $amount
+saw-leaderless = no working leader for { $amount }
+# $amount
+saw-read-and-gone =
+    { $amount ->
+        [one] { $amount } record that was read no longer exists
+       *[other] { $amount } records that were read no longer exist
+    }
+# $amount
+saw-processed-and-gone =
+    { $amount ->
+        [one] { $amount } processed record no longer exists
+       *[other] { $amount } processed records no longer exist
+    }
+
+## The rows of an answer: what blocked, and what ended that
+
+row-leader = leader
+row-leader-of = leader of { $partition }
+row-group-coordinator = group coordinator
+row-transaction-coordinator = transaction coordinator
+row-isr = the ISR
+row-isr-of = the ISR of { $partition }
+row-down = down
+row-without-power = without power
+row-paused = paused
+row-starting = starting up
+row-acks-all = acks=all waits for every replica in the ISR
+row-commit-rule = a record is committed only when every replica in the ISR has it
+# $role, $broker, $state
+row-leader-out = The { $role }, { $broker }, was { $state }.
+# $role, $broker, $state
+row-leader-out-for-session = The { $role }, { $broker }, was { $state }, and no other was elected before its session expired.
+# $client, $role, $broker
+row-leader-cut-off = { $client } couldn't reach the { $role }, { $broker }.
+# $brokers, $state, $isr, $count
+row-followers-out =
+    { $count ->
+        [one] { $brokers } was { $state } but still in { $isr }, so nothing could be committed.
+       *[other] { $brokers } were { $state } but still in { $isr }, so nothing could be committed.
+    }
+# $brokers, $state, $isr, $rule, $count
+row-followers-out-by-rule =
+    { $count ->
+        [one] { $brokers } was { $state } but still in { $isr }, and { $rule }.
+       *[other] { $brokers } were { $state } but still in { $isr }, and { $rule }.
+    }
+# $leader, $brokers, $isr, $count
+row-followers-cut =
+    { $count ->
+        [one] { $leader } couldn't reach { $brokers }, which was in { $isr }, so nothing could be committed.
+       *[other] { $leader } couldn't reach { $brokers }, which were in { $isr }, so nothing could be committed.
+    }
+# $leader, $brokers, $isr, $count
+row-fetches-cut =
+    { $count ->
+        [one] { $brokers } couldn't fetch from { $leader } but was still in { $isr }, so nothing could be committed.
+       *[other] { $brokers } couldn't fetch from { $leader } but were still in { $isr }, so nothing could be committed.
+    }
+# $brokers, $latency, $isr, $rule, $count
+row-slow-disks =
+    { $count ->
+        [one] { $brokers } had a slow disk ({ $latency } a write) but was in { $isr }, and { $rule }.
+       *[other] { $brokers } had slow disks ({ $latency } a write) but were in { $isr }, and { $rule }.
+    }
+# $brokers, $isr, $rule, $count
+row-followers =
+    { $count ->
+        [one] { $brokers } was in { $isr }, and { $rule }.
+       *[other] { $brokers } were in { $isr }, and { $rule }.
+    }
+# $partition, $broker, $state
+row-only-replica = The only replica of { $partition } was on { $broker }, which was { $state }.
+# $client, $broker, $role
+row-old-leader = { $client } kept waiting for { $broker }, which had been replaced as { $role }.
+# $client, $broker, $role
+row-sent-to-old-leader = { $client } kept sending to { $broker }, which had been replaced as { $role }.
+# $client, $broker, $role
+row-only-old-leader = { $client } could reach only { $broker }, which had been replaced as { $role }.
+# $member, $state
+row-member-out = { $member } was { $state } but kept its partitions, so nobody read them.
+# $member, $capacity, $each, $rate
+row-pace = { $member } could handle { $capacity } records a second ({ $each } each), while { $rate } arrived.
+row-retry = Nothing was in the way, and { $client } waited for its next attempt.
+row-until = Until { $end }
+# $key, $length
+row-its-session = its session expired ({ $key }, { $length })
+# $node, $key, $length
+row-session = the session of { $node } expired ({ $key }, { $length })
+# $node, $key, $length
+row-new-session = the session of { $node } expired, which the controller began anew when it took over ({ $key }, { $length })
+# $key, $length
+row-old-session = the old member's session expired ({ $key }, { $length })
+# $key, $length
+row-transaction-timed-out = the coordinator aborted the transaction ({ $key }, { $length })
+# $key, $length
+row-request-timed-out = the request timed out ({ $key }, { $length })
+# $key, $length
+row-ran-out = { $key } ({ $length }) ran out
+# $nodes, $count
+row-started =
+    { $count ->
+        [one] { $nodes } was started
+       *[other] { $nodes } were started
+    }
+# $nodes, $count
+row-running =
+    { $count ->
+        [one] { $nodes } was up again
+       *[other] { $nodes } were up again
+    }
+# $nodes, $count
+row-recovered =
+    { $count ->
+        [one] { $nodes } was fast again
+       *[other] { $nodes } were fast again
+    }
+row-resumed = { $nodes } resumed
+row-healed = the link was repaired
+row-freed = room was made on the disk
+row-request = the administrator ran `{ $action }`
+row-action = the script had `{ $action }`
+row-elected = { $broker } was elected
+# $broker, $isr
+row-elected-with = { $broker } was elected, and the ISR became { $isr }
+row-leaderless = the partition was left without a leader
+row-isr-became = the ISR became { $isr }
+row-run-ended = the run ended
+row-times = On { $count } occasions.
+# $count, $length
+row-in-all = { $count } times, for { $length } in all.
+row-shorter = Shorter waits: { $length }.
+row-other-records =
+    { $count ->
+        [one] In smaller parts: { $count } record.
+       *[other] In smaller parts: { $count } records.
+    }
+row-left-out =
+    { $count ->
+        [one] { $count } more event left out.
+       *[other] { $count } more events left out.
+    }
+row-more-parts =
+    { $count ->
+        [one] This harm has { $count } more part.
+       *[other] This harm has { $count } more parts.
+    }
+row-events = Elections, changes of the ISR and other events
+row-changes = Elections and changes of the ISR
+row-clients = What the clients saw
+# $name, $harms
+row-client = { $name }: { $harms }.
+row-each-of = each of { $count } clients
+row-worst-of = the worst of { $count } partitions
+row-at-least = at least { $length }
+# $harm, $count
+row-in-partitions =
+    { $count ->
+        [one] { $harm } (in { $count } partition)
+       *[other] { $harm } (in the worst of { $count } partitions)
+    }
+row-why = Why: { $harm }
+row-twice = Twice, for { $length } in all.
+row-more-clients = The full answer lists { $count } more.
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -7767,6 +7655,7 @@ last-add-replicas = reassign { $partitions } to { $replicas } replicas again
 last-let-catch-up = let { $brokers } catch up before anything else is stopped
 last-keep-longer = keep records for longer than group { $group } can be away, such as with retention.ms=604800000
 last-start-earliest = set auto.offset.reset=earliest if group { $group } needs those records
+last-isr = the ISR is { $isr }
 
 ## What absorbed a fault in a run without harm
 

@@ -252,8 +252,10 @@ impl State {
             Query::Overview(words, turned) => memo.view(cluster, || now.overview(words, *turned)),
             Query::Partitions(words) => memo.view(run, || now.partitions(words)),
             Query::Story => {
-                let current =
-                    done.answer(lang).into_iter().flat_map(|story| stories::current(story, time));
+                let current = done
+                    .answer(lang)
+                    .into_iter()
+                    .flat_map(|story| stories::current(&story.table.steps, time));
                 let offers = (self.next_step(), self.is_opening().then(|| self.suggestions()));
                 memo.view((told, Vec::from_iter(current), offers), || self.narration(&now))
             }

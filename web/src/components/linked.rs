@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub(crate) struct Linker<'a> {
     ui: &'a Ui,
     /// Tells this panel's buttons from those of others.
-    id: &'static str,
+    id: &'a str,
     settings: &'a [String],
     terms: Vec<Term>,
     buttons: usize,
@@ -24,7 +24,7 @@ enum Link<'a> {
 }
 
 impl<'a> Linker<'a> {
-    pub(crate) fn new(ui: &'a Ui, id: &'static str, settings: &'a [String]) -> Linker<'a> {
+    pub(crate) fn new(ui: &'a Ui, id: &'a str, settings: &'a [String]) -> Linker<'a> {
         Linker { ui, id, settings, terms: Term::ALL.into(), buttons: 0 }
     }
 

@@ -12,7 +12,7 @@ use super::linked::Linker;
 use super::verdict::{button, once, remarks};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
-use crate::view::{Entry, Narration, Query, Steps, StoryStep, View};
+use crate::view::{Entry, Evidence, Narration, Query, Steps, StoryStep, View, WhyTarget};
 
 #[component]
 pub(crate) fn Story() -> Html {
@@ -41,16 +41,30 @@ pub(crate) fn Story() -> Html {
 fn narration(ui: &Ui, own: &Narration, remarks: Html) -> Html {
     let x = highwater_words::page(ui.lang);
     let suggestion = |it: &Entry| button("link", &it.id, &it.words, once(ui, it.msg.clone()));
+    let client = |[name, saw]: &[String; 2]| html! { <><dt>{ name }</dt><dd>{ saw }</dd></> };
+    let fold = |((heading, rows), place): (&(String, Steps), usize)| {
+        html! {
+            <details key={heading.clone()} data-testid="fold">
+                <summary>{ heading }</summary>
+                { steps(ui, rows, &format!("fold-{place}")) }
+            </details>
+        }
+    };
     html! {
         <>
             if !own.suggestions.is_empty() { <h2>{ x.or_try }</h2> }
             { for own.suggestions.iter().map(suggestion) }
+            if !own.clients.is_empty() {
+                <h2>{ highwater_words::row(ui.lang).clients }</h2>
+                <dl class="clients" data-testid="clients-saw">{ for own.clients.iter().map(client) }</dl>
+            }
             if let Some(story) = &own.story {
                 if !story.steps.is_empty() { <h2>{ highwater_words::story(ui.lang).heading }</h2> }
                 { steps(ui, story, "story") }
             }
             { remarks }
             if let Some((id, words)) = &own.closing { <p data-testid={id}>{ words }</p> }
+            { for own.folds.iter().zip(1..).map(fold) }
             if own.story.is_some() {
                 { button("link", "every-step", x.every_step, ui.say(Msg::WhyWorst)) }
             }
@@ -70,7 +84,7 @@ fn reveal_current(panel: &NodeRef) -> Option<()> {
     Some(())
 }
 
-pub(crate) fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
+pub(crate) fn steps(ui: &Ui, story: &Steps, id: &str) -> Html {
     let mut linker = Linker::new(ui, id, &story.settings);
     let number = |number: &usize| html! { <><b class="phase">{ number }</b>{ " " }</> };
     // A click anywhere in a step goes to its time. The button is for the keyboard.
@@ -78,17 +92,40 @@ pub(crate) fn steps(ui: &Ui, story: &Steps, id: &'static str) -> Html {
         html! {
             <li aria-current={step.is_now.then_some("step")} onclick={ui.say(Msg::Seek(step.time))}>
                 <button class="quiet">
-                    { for step.numbers.iter().map(number) }<time>{ &step.label }</time>
+                    { for step.number.iter().map(number) }<time>{ &step.label }</time>
                 </button>
                 { " " }<span>{ linker.prose(&step.text) }</span>
+                if !step.ending.is_empty() {
+                    { " " }<span class="ending">{ linker.prose(&step.ending) }</span>
+                }
+                { evidence(ui, &step.evidence) }
             </li>
         }
     };
     let steps: Html = story.steps.iter().map(step).collect();
     html! {
-        <div class="harm" data-testid={id}>
+        <div class="harm" data-testid={id.to_owned()}>
             <ol class="steps">{ steps }</ol>
             { for story.notes.iter().map(|note| html! { <p>{ linker.prose(note) }</p> }) }
         </div>
+    }
+}
+
+pub(crate) fn evidence(ui: &Ui, reasons: &Evidence) -> Html {
+    let line = |(words, way): &(String, Option<WhyTarget>)| match *way {
+        Some((time, asked)) => {
+            // The row around it would go to its own time.
+            let go = ui.on.reform(move |event: MouseEvent| {
+                event.stop_propagation();
+                Msg::Why(time, asked)
+            });
+            html! { <li><button class="link" onclick={go}>{ words }</button></li> }
+        }
+        None => html! { <li>{ words }</li> },
+    };
+    html! {
+        if !reasons.is_empty() {
+            <ol class="evidence">{ for reasons.iter().map(line) }</ol>
+        }
     }
 }

@@ -1,8 +1,7 @@
-//! Why: what happened last up to the instant shown, the reason in one sentence, and the story of
-//! faults and settings behind it.
+//! Why: what happened last up to the instant shown, its reason, and its rows with their evidence.
 
 use super::icon::icon;
-use super::story::steps;
+use super::story::{evidence, steps};
 use crate::msg::Msg;
 use crate::store::{Ui, use_ui, use_view};
 use crate::text::figures::short_instant;
@@ -31,15 +30,7 @@ pub(crate) fn WhyCard(props: &WhyProps) -> Html {
             </section>
         };
     };
-    let line = |(words, way): &(String, Option<WhyTarget>)| match way {
-        Some(way) => {
-            let go = ask(&ui, *way);
-            html! { <li><button class="link" onclick={go}>{ words }</button></li> }
-        }
-        // The reason above has said it already.
-        None if why.gist.contains(words.as_str()) => Html::default(),
-        None => html! { <li>{ words }</li> },
-    };
+
     let page = |(url, title): &(String, String)| {
         html! { <a href={url.clone()} target="_blank" rel="noopener">{ title }</a> }
     };
@@ -54,11 +45,11 @@ pub(crate) fn WhyCard(props: &WhyProps) -> Html {
             <p class={classes!("subject", why.later.then_some("future"))}>
                 <time>{ short_instant(why.time) }</time>{ " " }{ &why.subject }
             </p>
-            <p class="reason" data-testid="why-reason">{ &why.gist }</p>
+            <p class="reason" data-testid="why-reason">{ &why.reason }</p>
             <details open={story} data-testid="why-story">
                 <summary onclick={toggle}>{ x.why_story }</summary>
                 { for why.error.iter().map(|error| html! { <p class="error">{ error }</p> }) }
-                <ol>{ for why.story.iter().map(line) }</ol>
+                { evidence(&ui, &why.evidence) }
                 { for why.steps.iter().map(|harm| steps(&ui, harm, "why-steps")) }
                 <p class="sources muted">{ for why.sources.iter().map(page) }</p>
             </details>

@@ -30,7 +30,7 @@ impl Poster<'_> {
         let frame = |time: Time, moving: Micros| {
             let stop = stops.iter().copied().find(|stop| stop.time == time);
             let stays = stop.map_or(moving, |stop| reading_time(&stop.text).max(REST));
-            FilmFrame { svg: self.draw(time, stop, room), stays }
+            FilmFrame { svg: self.draw(time, &|top| texts::told(stop, top).0, room), stays }
         };
         let mut frames = vec![frame(first, REST)];
         let times = instants(start, stops.iter().map(|stop| stop.time).chain([end]).collect());

@@ -10,7 +10,7 @@ use crate::pyramid::Cache;
 use crate::shapes::Chart;
 use crate::svg::clock::clock;
 use crate::svg::{self, Escaped, Num};
-use highwater_explain::tour::{self, Stop};
+use highwater_explain::tour;
 use highwater_protocol::Time;
 
 /// In CSS pixels.
@@ -53,14 +53,18 @@ impl Poster<'_> {
         tour::nearest(notes.filter(|time| (from..=to).contains(time)), best)
     }
 
-    /// An SVG document of one instant, with its note.
+    /// An SVG document of one instant, with its note or else the rows of the answer.
     pub fn still(&self, time: Time) -> String {
         let note = self.card.texts.notes.iter().find(|note| note.time == time);
-        self.draw(time, note, texts::told(note, 0.0).1)
+        let below = |top| match note {
+            Some(_) => texts::told(note, top),
+            None => self.card.texts.table(top),
+        };
+        self.draw(time, &|top| below(top).0, below(0.0).1)
     }
 
-    /// `room` is the height that is kept for the words of a stop.
-    pub(super) fn draw(&self, time: Time, stop: Option<&Stop>, room: f64) -> String {
+    /// `words` draws what stands below the charts, from a top on, and `room` is kept for that.
+    pub(super) fn draw(&self, time: Time, words: &dyn Fn(f64) -> String, room: f64) -> String {
         let (heading, top) = self.card.texts.heading();
         let mut clusters = String::new();
         let mut below = top;
@@ -80,7 +84,7 @@ impl Poster<'_> {
             heading,
             clusters,
             placed(WIDTH - MARGIN - charts.width, top, &self.charts_at(time)),
-            texts::told(stop, bottom).0,
+            words(bottom),
             self.card.texts.footer(time, height - 16.0, self.card.viewpoint.language),
         ];
         let (width, height) = (Num(WIDTH), Num(height));

@@ -25,7 +25,9 @@ impl Setup {
         let plan = &diagnosed.plan;
         let written = written(&diagnosed.script, plan);
         let why = diagnosed.why();
-        let named = why.first_subject().map(|subject| why.explain(subject).settings());
+        let named = why
+            .first_subject()
+            .map(|subject| highwater_explain::why::settings(&why.explain(subject).reasons));
         let named = named.into_iter().flatten().filter(|setting| setting.is_kafkas());
         let named = named.map(|setting| {
             let as_written = written.iter().find(|text| key(text) == setting.key).cloned();

@@ -2,12 +2,13 @@
 
 use super::poster::{MARGIN, ROOM, WIDTH};
 use super::{Setup, fitted};
-use crate::look::LARGE;
 use crate::look::text::shortened;
+use crate::look::{LARGE, LINE};
 use crate::picture::sketch::{Pen, rounded};
 use crate::severity::Severity;
 use crate::shapes::{Anchor, Rect};
 use crate::svg::{Escaped, Num};
+use highwater_explain::message::story::Step;
 use highwater_explain::tour::{self, Stop, reading};
 use highwater_explain::{Diagnosed, Verdict};
 use highwater_protocol::PartitionId;
@@ -28,8 +29,10 @@ pub struct CardTexts {
     pub reason: Option<String>,
     /// What differs from an earlier run.
     pub compared: Option<String>,
-    /// Those that limit the truth of the headline.
+    /// What each client saw, and the remarks that limit the truth of the headline.
     pub remarks: Vec<String>,
+    /// The rows of the largest harm, each after its number and its time.
+    pub rows: Vec<[String; 2]>,
     pub severity: Severity,
     pub setup: Setup,
     /// The address of the playground; empty if it has none.
@@ -40,13 +43,21 @@ pub struct CardTexts {
 impl CardTexts {
     /// With the script's own title, and without an address. The settings are those of `partition`.
     pub fn new(diagnosed: &Diagnosed, partition: PartitionId, lang: Lang) -> CardTexts {
-        let mut answer = Verdict::new(diagnosed, lang).answer().into_iter();
+        let verdict = Verdict::new(diagnosed, lang);
+        let (mut answer, story) = (verdict.answer().into_iter(), verdict.story());
+        let row = |step: &Step| match step.number {
+            Some(number) => [format!("{number} · {}", step.time()), step.line()],
+            None => [step.time(), step.line()],
+        };
+        let rest = story.table.rest.clone().map(|rest| [String::new(), rest]);
+        let rows = story.table.steps.iter().map(row).chain(rest);
         CardTexts {
             title: title::for_others(&diagnosed.script, lang),
             headline: answer.next().unwrap_or_default(),
             reason: answer.next(),
             compared: None,
             remarks: answer.collect(),
+            rows: rows.filter(|_| story.kind.is_some()).collect(),
             severity: Severity::of(diagnosed.assessment.tone()),
             setup: Setup::new(diagnosed, partition, lang),
             address: String::new(),
@@ -87,6 +98,25 @@ impl CardTexts {
             }
         }
         (markup + "\n", y + 16.0)
+    }
+
+    /// The rows below `top`, and their height. They belong to the reason, and to one run.
+    pub(super) fn table(&self, top: f64) -> (String, f64) {
+        let rows = self.rows.iter().filter(|_| self.reason.is_some() && self.compared.is_none());
+        let (time, words) = (Pen::new("f-muted"), Pen::new("f-ink"));
+        let indent = rows.clone().map(|[label, _]| time.width(label)).fold(0.0, f64::max) + INDENT;
+        let (mut markup, mut y) = (String::new(), top);
+        for [label, text] in rows {
+            if !label.is_empty() {
+                markup += &time.write((MARGIN, y + LINE), label);
+            }
+            for line in lines(words, &text.replace('`', ""), ROOM - indent) {
+                y += LINE;
+                markup += &words.write((MARGIN + indent, y), line);
+            }
+            y += 4.0;
+        }
+        (markup, y - top)
     }
 
     pub(super) fn footer(&self, time: Time, y: f64, lang: Lang) -> String {

@@ -168,8 +168,7 @@ fn held_up(waiter: Waiter, holdup: &Holdup, with: &Phrasing) -> Wordings {
     };
     match holdup {
         Holdup::NoLeader => chart.held_leader_wordings(),
-        Holdup::LeaderCutOff => chart.held_cut_leader_wordings(),
-        Holdup::Sessions(ids) => chart.held_session_wordings(&with.brokers(ids)),
+
         Holdup::Brokers(ids) => nodes(ids),
         Holdup::Destination(id) => {
             let client = match waiter {

@@ -87,7 +87,7 @@ fn flaws_of(run: &Ran, opens_at: Option<Time>, sizes: Sizes) -> Vec<String> {
     let (verdict, mut found) = (Verdict::new(run.diagnosed(), Lang::En), Vec::new());
     let story = verdict.story();
     let partition = run.charts().worst().unwrap_or(first_partition(run.history()));
-    let steps = story.steps.iter().flat_map(|step| [step.when.0, step.when.1]);
+    let steps = story.table.steps.iter().flat_map(|step| <[Time; 2]>::from(step.when()));
     let others = (0..=4).map(|part| Time(run.now().0 * part / 4)).chain(opens_at);
     let times = std::collections::BTreeSet::from_iter(steps.chain(others));
     let has_overview = ClusterPicture::has_overview(run);

@@ -22,6 +22,8 @@ pub(crate) struct LastState {
     pub faults: OpenFaults,
     /// Of the partitions that lack copies, those that fare worst.
     pub copies: Option<Copies>,
+    /// The ISR, in place of `copies`, if one partition lacks only replicas that are down.
+    pub isr: Option<Vec<NodeId>>,
     /// Of the group that lacks most.
     pub unread: Option<Unread>,
     /// The names for its line. `None` if all is well.
@@ -85,6 +87,7 @@ impl LastState {
         let mut state = LastState {
             faults: OpenFaults::of(run, &repairs),
             copies: Copies::worst(run, &repairs),
+            isr: None,
             unread: Unread::worst(run, ledger),
             roster: None,
         };
@@ -95,11 +98,17 @@ impl LastState {
     }
 
     /// Beside a harm, it goes without saying that a broker which is down is not in sync.
-    pub(super) fn without_the_obvious(mut self) -> LastState {
+    pub(super) fn without_the_obvious(mut self, run: &Run) -> LastState {
         let is_obvious = |copies: &mut Copies| {
             !copies.is_grave() && copies.missing.iter().all(|it| self.faults.down.contains(it))
         };
-        self.copies.take_if(is_obvious);
+        let history = run.history();
+        let mut partitions =
+            history.partitions.iter().filter(|it| !history.is_internal(it.partition));
+        let only = partitions.next().filter(|_| partitions.next().is_none());
+        let isr = only.and_then(|it| Some(&it.changes.last()?.2.registration.isr));
+        let isr = isr.filter(|isr| isr.iter().all(|node| !self.faults.down.contains(node)));
+        self.isr = self.copies.take_if(is_obvious).and(isr).map(|isr| order::distinct(isr.clone()));
         self
     }
 

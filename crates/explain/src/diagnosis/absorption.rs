@@ -55,7 +55,7 @@ pub enum Absorber {
 }
 
 impl<'a> Why<'a> {
-    pub(super) fn user_partitions(&self) -> impl Iterator<Item = &'a PartitionHistory> + Clone {
+    pub(crate) fn user_partitions(&self) -> impl Iterator<Item = &'a PartitionHistory> + Clone {
         let history = self.run().history();
         history.partitions.iter().filter(|partition| !history.is_internal(partition.partition))
     }

@@ -180,16 +180,14 @@ fn longest_outages(harm: &Harm) -> Vec<Outage> {
 }
 
 impl Why<'_> {
-    pub(super) async fn obstacles_of_harms(&self) -> Vec<Arc<Obstacle>> {
+    /// The longest outages of each harm, and those that its figure is about.
+    pub(super) fn outages_of_harms(&self) -> Vec<(Kind, Outage)> {
         let outages = self.assessment().harms.iter().flat_map(|harm| {
-            let mut outages = longest_outages(harm);
-            let stated = self.stated_outages(harm).into_iter().filter(|it| !outages.contains(it));
-            outages.extend(Vec::from_iter(stated));
-            outages.into_iter().map(|outage| (harm.kind, outage))
+            let stated = self.stated_outages(harm).into_iter().take(OUTAGES_MAX);
+            let all = order::distinct(longest_outages(harm).into_iter().chain(stated));
+            all.into_iter().map(|outage| (harm.kind, outage))
         });
-        let outages: Vec<(Kind, Outage)> = outages.collect();
-        self.replay(outages.iter().map(|(_, outage)| *outage).collect()).await;
-        self.obstacles_in(outages)
+        outages.collect()
     }
 
     /// In order of time.
@@ -352,7 +350,7 @@ impl Why<'_> {
     }
 
     /// The planned stop that last made the ISR smaller, if another replica was missing already.
-    fn hurried_stop(&self, id: PartitionId, time: Time) -> Option<(Fault, NodeId)> {
+    pub(crate) fn hurried_stop(&self, id: PartitionId, time: Time) -> Option<(Fault, NodeId)> {
         let change = self.last_change(id, time, |it| it.after.isr.len() < it.before.isr.len())?;
         let left = change.before.isr.iter().find(|node| !change.after.isr.contains(node))?;
         let stop = self.faults().at(*left, (change.time, change.time))?;

@@ -93,7 +93,11 @@ impl Evidence {
             }),
             (_, Some(Because::Group(InGroup::SessionTimedOut { member }))) => {
                 cause.kind != Some(Kind::Skipped)
-                    && self.fault(|it| it == FaultKind::Crashed(*member)).is_none()
+                    && self
+                        .fault(|it| {
+                            [FaultKind::Crashed(*member), FaultKind::Stopped(*member)].contains(&it)
+                        })
+                        .is_none()
             }
             _ => true,
         }

@@ -94,11 +94,6 @@ impl Rule {
         matches!(self, Rule::UncleanElection | Rule::KnownBug)
     }
 
-    /// Whether it is a decision or a loss of the cluster, which can do several harms at once.
-    pub(super) fn is_of_cluster(self) -> bool {
-        self.overrides() || self == Rule::LostCopies
-    }
-
     /// Whether it says more about a failed write than any wait before that does.
     pub(super) fn decides_records(self) -> bool {
         use Rule::*;

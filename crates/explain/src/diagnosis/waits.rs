@@ -1,11 +1,11 @@
-//! Why a client waited: the fault, the rule that blocked, and what ended the wait.
+//! The obstacles of a harm as causes, from which advice takes its remedies.
 
 use std::cmp::Reverse;
 use std::mem::{Discriminant, discriminant};
 use std::sync::Arc;
 
-use highwater_protocol::{NodeId, Time, order};
-use highwater_sim::ActionKind;
+use highwater_protocol::order;
+
 use highwater_sim::ledger::harms::{Figure, Harm, Kind};
 use highwater_sim::ledger::{DELAY, Interval, clipped, total};
 use highwater_sim::waits::{Ending, Outage, Phase, Wait, WaitKind, Waiter};
@@ -13,7 +13,7 @@ use highwater_sim::waits::{Ending, Outage, Phase, Wait, WaitKind, Waiter};
 use super::obstacles::SEQUEL;
 use super::rule::Part;
 use super::{ClientPhase, Obstacle, RootCause, Rule};
-use crate::why::{Fault, FaultKind, StageKind, Why, both};
+use crate::why::{FaultKind, StageKind, Why, both};
 
 /// An obstacle as one client met it. The obstacle has the rule.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,30 +24,16 @@ pub struct WaitCause {
     pub when: Interval,
     /// What kept the obstacle from clearing sooner, such as a throttle.
     pub delay: Option<Wait>,
-    /// `None` if another obstacle took its place, or if the chain doesn't show the end.
-    pub end: Option<End>,
+    /// The wait whose timer ended it.
+    pub timer: Option<Wait>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum End {
-    /// The timer of this wait ran out.
-    Timer(Wait),
-    /// These faults were over.
-    Repair(Vec<Fault>),
-    /// A command of the administrator, by its index in the schedule.
-    Command(u32),
-    /// These replicas joined the ISR.
-    CaughtUp(Vec<NodeId>),
-    /// The run ended first.
-    Open,
-}
-
-/// Causes that are equal in this are told as one.
+/// Causes that are equal in this have the same remedies.
 type Likeness = (Rule, Option<WaitKind>, Option<Discriminant<FaultKind>>);
 
 impl WaitCause {
     pub(crate) fn timer(&self) -> Option<&Wait> {
-        if let Some(End::Timer(wait)) = &self.end { Some(wait) } else { None }
+        self.timer.as_ref()
     }
 }
 
@@ -203,7 +189,7 @@ impl Why<'_> {
             phase: main.clone(),
             when: spans.reduce(both)?,
             delay: delay_in(obstacle.rule, &phases),
-            end: self.end_of(obstacle.rule, &phases),
+            timer: timer_of(obstacle.rule, &phases),
         };
         Some(RootCause {
             partition: Some(main.partition()),
@@ -212,65 +198,20 @@ impl Why<'_> {
             ..RootCause::new(Some(kind), obstacle.rule, &Arc::default())
         })
     }
+}
 
-    /// The last timer or action that ended one of these phases, unless the wait went on for long.
-    fn end_of(&self, rule: Rule, phases: &[&ClientPhase]) -> Option<End> {
-        let last = phases.iter().rfind(|phase| phase.wait.is_some())?;
-        if last.phase.ending == Ending::Open {
-            return Some(End::Open);
-        }
-        let faults = Vec::from_iter(phases.iter().flat_map(|phase| &phase.faults));
-        let end = |phase: &&ClientPhase| match &phase.phase.ending {
-            Ending::Timeout(wait) if wait.kind.is_attempt() && rule != Rule::OldLeader => None,
-            Ending::Timeout(wait) if wait.kind == WaitKind::ControllerElection => None,
-            Ending::Timeout(wait) => Some(End::Timer((**wait).clone())),
-            Ending::Action(index) => {
-                let timed = &self.run().schedule().actions[*index as usize];
-                let over = faults.iter().filter(|fault| fault.until == Some(timed.at));
-                let over = order::each_once(over.map(|fault| **fault));
-                match timed.action.kind() {
-                    ActionKind::Admin => Some(End::Command(*index)),
-                    ActionKind::Crash | ActionKind::Pause | ActionKind::Cut => None,
-                    _ => (!over.is_empty()).then_some(End::Repair(over)),
-                }
-            }
-            Ending::Progress | Ending::Open => None,
-        };
-        let recent =
-            phases.iter().rev().filter(|it| last.phase.to.since(it.phase.to) <= SEQUEL * 2);
-        // A member learns of a rebalance with a heartbeat, but the group didn't wait for that.
-        let is_sequel = |end: &End| match end {
-            End::Timer(wait) => wait.kind == WaitKind::Heartbeat || wait.kind.is_attempt(),
-            _ => false,
-        };
-        let is_recent = |time: Time| time <= last.phase.to && last.phase.to.since(time) <= SEQUEL;
-        let repaired = || {
-            let over = faults.iter().filter(|fault| fault.until.is_some_and(is_recent));
-            let over = order::each_once(over.map(|fault| **fault));
-            (!over.is_empty() && last.phase.ending == Ending::Progress).then_some(End::Repair(over))
-        };
-        recent
-            .filter_map(end)
-            .min_by_key(is_sequel)
-            .or_else(repaired)
-            .or_else(|| self.caught_up(last))
-    }
-
-    fn caught_up(&self, phase: &ClientPhase) -> Option<End> {
-        if phase.find(&[WaitKind::MinIsr, WaitKind::Acks]).is_none() {
-            let follower = phase.find(&[WaitKind::CatchUp])?.node;
-            let has_ended = phase.outage.when.1.since(phase.phase.to) <= SEQUEL
-                && phase.phase.ending == Ending::Progress;
-            let is_in_sync =
-                self.registration(phase.partition(), phase.phase.to)?.isr.contains(&follower);
-            return (has_ended && is_in_sync).then(|| End::CaughtUp(vec![follower]));
-        }
-        let isr_at = |time| Some(&self.registration(phase.partition(), time)?.isr);
-        let before = isr_at(phase.phase.seen)?;
-        let after = isr_at(phase.phase.to + SEQUEL)?;
-        let joined = order::distinct(after.iter().copied().filter(|node| !before.contains(node)));
-        (!joined.is_empty()).then_some(End::CaughtUp(joined))
-    }
+/// The last timer that ended one of these phases, unless the wait went on for long.
+fn timer_of(rule: Rule, phases: &[&ClientPhase]) -> Option<Wait> {
+    let last = phases.iter().rfind(|phase| phase.wait.is_some())?;
+    let recent = phases.iter().rev().filter(|it| last.phase.to.since(it.phase.to) <= SEQUEL * 2);
+    let timers =
+        recent.take_while(|it| !matches!(it.phase.ending, Ending::Action(_) | Ending::Open));
+    let timers = timers.filter_map(|phase| phase.expired()).filter(|wait| {
+        wait.kind != WaitKind::ControllerElection
+            && (!wait.kind.is_attempt() || rule == Rule::OldLeader)
+    });
+    // A member learns of a rebalance with a heartbeat, but the group didn't wait for that.
+    timers.min_by_key(|wait| wait.kind == WaitKind::Heartbeat || wait.kind.is_attempt()).cloned()
 }
 
 /// Of the waits that only made an obstacle last, the one of the longest phase.

@@ -1,70 +1,43 @@
-//! The reasons of rules in words, with one file for each family.
+//! The wording of each rule that decides what becomes of records, with one file for each family.
+//! Rules that make clients wait have theirs in `story/blocks.rs`.
 
-pub(crate) mod groups;
-pub(crate) mod records;
-pub(crate) mod transactions;
+mod groups;
+mod records;
+mod transactions;
 mod writes;
 
-use crate::diagnosis::{RootCause, Rule, WaitCause};
+use crate::diagnosis::{RootCause, Rule};
 use crate::message::story::StoryWriter;
 
 /// The sentences of a reason; `None` if the evidence lacks what they need.
-pub(crate) type Words = Option<Vec<String>>;
+type Words = Option<Vec<String>>;
 
-/// What there is to say about a rule.
-pub(crate) struct Entry {
-    /// Its reason if it decided what became of records.
-    pub of_records: fn(&StoryWriter, &RootCause) -> Words,
-    /// Its reason if somebody waited: the fault, the rule, and the end.
-    pub of_wait: fn(&StoryWriter, &RootCause, &WaitCause) -> Words,
-}
+pub(super) fn words(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let one = |sentence: Option<String>| Some(vec![sentence?]);
+    match cause.rule {
+        _ if cause.kind == Some(crate::causes::Kind::AtRisk) => records::at_risk(writer, cause),
+        Rule::UncleanElection => records::unclean(writer, cause),
+        Rule::KnownBug => one(records::bug(writer, cause)),
+        Rule::LostCopies | Rule::NoSpare | Rule::WeakAcks => records::loss(writer, cause),
+        Rule::Deposed => one(records::deposed(writer, cause)),
+        Rule::SmallIsr => one(records::small_isr(writer, cause)),
+        Rule::NoIdempotence => one(records::no_idempotence(writer, cause)),
+        Rule::Handover => one(records::handover(writer, cause)),
+        Rule::Unlisted | Rule::ReadUncommitted => one(records::unlisted(writer, cause)),
+        Rule::WrittenAnyway => one(writes::written_anyway(writer, cause)),
+        Rule::TooLarge => one(writes::too_large(writer, cause)),
 
-impl Entry {
-    /// The rule's own wait speaks for itself.
-    const PLAIN: Entry =
-        Entry { of_records: |_, _| None, of_wait: |writer, _, wait| writer.plain_wait(wait) };
-
-    pub(crate) fn of(rule: Rule) -> Entry {
-        match rule {
-            Rule::UncleanElection => records::UNCLEAN_ELECTION,
-            Rule::KnownBug => records::KNOWN_BUG,
-            Rule::LostCopies => records::LOST_COPIES,
-            Rule::Deposed => records::DEPOSED,
-            Rule::WeakAcks => records::WEAK_ACKS,
-            Rule::SmallIsr => records::SMALL_ISR,
-            Rule::NoIdempotence => records::NO_IDEMPOTENCE,
-            Rule::Handover => records::HANDOVER,
-            Rule::Unlisted => records::UNLISTED,
-            Rule::WrittenAnyway => writes::WRITTEN_ANYWAY,
-            Rule::TooLarge => writes::TOO_LARGE,
-            Rule::GaveUp => writes::GAVE_UP,
-            Rule::Disk => writes::DISK,
-            Rule::Recovery | Rule::Throttle => writes::DELAY,
-            Rule::NoSpare => writes::NO_SPARE,
-            Rule::Hurried => writes::HURRIED,
-            Rule::TooFew => writes::TOO_FEW,
-            Rule::Quorum => writes::QUORUM,
-            Rule::Slow => writes::SLOW,
-            Rule::OldLeader => writes::OLD_LEADER,
-            Rule::NewSession | Rule::BrokerSession => writes::BROKER_SESSION,
-            Rule::Follower => writes::FOLLOWER,
-            Rule::Unreachable => writes::UNREACHABLE,
-            Rule::Reset => groups::RESET,
-            Rule::MemberRemoved => groups::MEMBER_REMOVED,
-            Rule::Commits => groups::COMMITS,
-            Rule::Rebalance => groups::REBALANCE,
-            Rule::Pace => groups::PACE,
-            Rule::NoRewind => transactions::NO_REWIND,
-            Rule::ReadUncommitted => transactions::READ_UNCOMMITTED,
-            Rule::TakenOver => transactions::TAKEN_OVER,
-            Rule::TransactionTimeout => transactions::TIMEOUT,
-            Rule::LostMarker => transactions::LOST_MARKER,
-            Rule::OpenTransaction => transactions::OPEN_TRANSACTION,
-            Rule::Deleted => Entry::PLAIN,
-        }
+        Rule::Reset => groups::reset(writer, cause),
+        Rule::MemberRemoved => groups::member_removed(writer, cause),
+        Rule::Commits => groups::commits(writer, cause),
+        Rule::Pace => groups::pace(writer, cause),
+        Rule::NoRewind => one(Some(writer.reasons().no_rewind.to_owned())),
+        Rule::TakenOver => one(transactions::taken_over(writer, cause)),
+        Rule::TransactionTimeout => transactions::timeout(writer, cause),
+        Rule::LostMarker => one(Some(writer.reasons().lost_marker.to_owned())),
+        Rule::Disk | Rule::Deleted | Rule::Hurried | Rule::Recovery | Rule::Throttle => None,
+        Rule::TooFew | Rule::Quorum | Rule::Slow | Rule::OldLeader | Rule::NewSession => None,
+        Rule::BrokerSession | Rule::Follower | Rule::Rebalance => None,
+        Rule::OpenTransaction | Rule::Unreachable | Rule::GaveUp => None,
     }
-}
-
-fn sentences<const N: usize>(some: [Option<String>; N]) -> Words {
-    Some(some.into_iter().flatten().collect())
 }

@@ -78,22 +78,21 @@ impl Sentences {
         let (t, say) = (self.account(), |value: &dyn Say| value.say(self.names()));
         let setting = &reason.settings.first().map(value).unwrap_or_default();
         let key = reason.settings.first().map_or("", |setting| setting.key);
-        let time = &say(&reason.time);
         match because {
             CommitsLost { offsets, coordinator, to: None, .. } => {
-                t.all_commits_lost(&say(&coordinator), time, &say(&offsets))
+                t.all_commits_lost(&say(&coordinator), &say(&offsets))
             }
             CommitsLost { offsets, coordinator, from, to } => {
-                t.commits_lost(&say(&coordinator), time, &say(&offsets), &say(&from), &say(&to))
+                t.commits_lost(&say(&coordinator), &say(&offsets), &say(&from), &say(&to))
             }
-            CommitFailed { member, error } => t.commit_failed(&say(&member), time, &say(&error)),
-            SessionTimedOut { member } => t.session_timed_out(&say(&member), time, key, setting),
-            MissedRebalance { member } => t.missed_rebalance(&say(&member), time, setting),
+            CommitFailed { member, error } => t.commit_failed(&say(&member), &say(&error)),
+            SessionTimedOut { member } => t.session_timed_out(&say(&member), key, setting),
+            MissedRebalance { member } => t.missed_rebalance(&say(&member), setting),
             InstanceTaken { member } => t.instance_taken(&say(&member)),
             InstanceInUse { member } => t.instance_in_use(&say(&member)),
             PollTimedOut { member } => {
                 let records = reason.settings.get(1).map(value).unwrap_or_default();
-                t.poll_timed_out(&say(&member), time, setting, &records)
+                t.poll_timed_out(&say(&member), setting, &records)
             }
             Rebalanced { since, until: None } => t.rebalancing(&say(&since)),
             Rebalanced { since, until } => t.rebalanced(&say(&since), &say(&until)),
@@ -105,25 +104,23 @@ impl Sentences {
             CommitsOnRequest { member } => t.commits_on_request(&say(&member)),
             CommitsFirst { member } => t.commits_first(&self.with_library(member)),
             CommitsInBackground { member } => t.commits_in_background(&self.with_library(member)),
-            Resumed { member, offset } => t.resumed(&say(&member), time, &say(&offset)),
+            Resumed { member, offset } => t.resumed(&say(&member), &say(&offset)),
             ResumedBelow { member, offset, earlier } if earlier == member => {
-                t.resumed_below_itself(&say(&member), time, &say(&offset))
+                t.resumed_below_itself(&say(&member), &say(&offset))
             }
             ResumedBelow { member, offset, earlier } => {
-                t.resumed_below(&say(&member), time, &say(&offset), &say(&earlier))
+                t.resumed_below(&say(&member), &say(&offset), &say(&earlier))
             }
             WorkedOn { member, successor } => t.worked_on(&say(&member), &say(&successor)),
             NoCommittedOffset { member, to: None } => t.no_offset_fails(&say(&member)),
-            NoCommittedOffset { member, to } => {
-                t.no_offset(&say(&member), time, &say(&to), setting)
-            }
+            NoCommittedOffset { member, to } => t.no_offset(&say(&member), &say(&to), setting),
             ResetByPolicy { member, from, to } if reason.settings.is_empty() => {
-                t.reset_to_start(&self.with_library(member), time, &say(&from), &say(&to))
+                t.reset_to_start(&self.with_library(member), &say(&from), &say(&to))
             }
             ResetByPolicy { member, from, to } => {
-                t.reset(&say(&member), time, &say(&from), &say(&to), setting)
+                t.reset(&say(&member), &say(&from), &say(&to), setting)
             }
-            ShorterLog { leader, end } => t.shorter_log(&say(&leader), time, &say(&end)),
+            ShorterLog { leader, end } => t.shorter_log(&say(&leader), &say(&end)),
             NotInAnyLog => t.not_in_any_log.to_owned(),
             CommitWithoutEpoch { member } => t.without_epoch(&self.with_library(member)),
             PositionUnchecked { member } => t.unchecked(&self.with_library(member)),

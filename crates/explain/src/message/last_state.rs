@@ -10,6 +10,7 @@ use super::waits::paragraph;
 use super::{Names, capital, headline};
 use crate::assessment::LastState;
 use crate::assessment::last_state::{Copies, Shortage};
+use crate::figures::list;
 use crate::unfinished::Unfinished;
 
 impl LastState {
@@ -28,9 +29,13 @@ impl LastState {
                 [headline::unfinished(unfinished, names)].into_iter().chain(copies).collect()
             }
             None => {
+                let isr = self.isr.as_ref().map(|isr| words.last.isr(&list(isr)));
                 let faults = Some(names.clauses(self.faults(names))).filter(|it| !it.is_empty());
-                let states =
-                    faults.into_iter().chain(copies).reduce(|all, it| words.step.and(&all, &it));
+                let states = faults
+                    .into_iter()
+                    .chain(copies)
+                    .chain(isr)
+                    .reduce(|all, it| words.step.and(&all, &it));
                 Vec::from_iter(states.map(|states| words.last.at_the_end(&states)))
             }
         };

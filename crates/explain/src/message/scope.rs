@@ -28,13 +28,7 @@ impl Assessment {
             Conclusion::Harm(harm) if harm.impact.kind == Kind::Lost => {
                 self.loss(harm.amount(), lang)
             }
-            Conclusion::Good
-                if self.scope.has_changes
-                    && self.notices.is_empty()
-                    && self.last_state.is_well() =>
-            {
-                t.reason.never_stopped.to_owned()
-            }
+            _ if self.says_writes_never_stopped() => t.reason.never_stopped.to_owned(),
             _ if first.says_nothing_of_data() => {
                 let harm = &self.with_spared(first.clause(lang), lang);
                 capital(match self.repeats_in_line_one() {
@@ -52,6 +46,14 @@ impl Assessment {
             None => self.last_state.line(None, lang).filter(|_| self.leads_with_last_state()),
         };
         self.with_stop(news.map_or(sentence.clone(), |news| join(&news, &sentence)), lang)
+    }
+
+    /// Whether line one says of writes too that all was well.
+    pub(crate) fn says_writes_never_stopped(&self) -> bool {
+        *self.first() == Conclusion::Good
+            && self.scope.has_changes
+            && self.notices.is_empty()
+            && self.last_state.is_well()
     }
 
     /// That the run was stopped, if it was.

@@ -1,35 +1,30 @@
-//! The one story of a run, which the tool, the page, figures and JSON all print. It selects from
-//! the diagnosis, and words that.
+//! The one answer about a run, which the tool, the page, figures and JSON all print: two lines,
+//! what each client saw, and the rows of the largest harm.
 
 mod absorption;
-mod events;
+mod blocks;
+mod clients;
 mod notes;
-mod phases;
 mod reason;
+mod sections;
 mod steps;
-mod waits;
 
-use std::sync::Arc;
+pub use clients::Client;
+pub use sections::Section;
+pub use steps::{Step, Table};
 
-use highwater_protocol::Time;
 use highwater_sim::Run;
-use highwater_sim::ledger::Interval;
-use highwater_sim::ledger::harms::{Harms, Severity};
-use highwater_words::{ReasonTexts, StepTexts, count};
+use highwater_sim::ledger::harms::Harms;
+use highwater_words::{ReasonTexts, RowTexts};
 
-use super::figures::rough_instant;
 use super::waits::paragraph;
 use super::{Names, Sentences, headline, join};
 use crate::Diagnosed;
 use crate::assessment::Conclusion;
 use crate::causes::{Causes, Kind};
-use crate::diagnosis::{Diagnosis, Obstacle, RootCause, Rule, TransitionKind};
-use crate::why::Why;
-
-/// Of more further harms than this, only the worst gets its reason.
-const FURTHER_MAX: usize = 2;
-/// Of more than this, none does.
-const LONG_LIST: usize = 5;
+use crate::diagnosis::Diagnosis;
+use crate::diagnosis::rows::Shown;
+use crate::why::{What, Why};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Story {
@@ -37,89 +32,33 @@ pub struct Story {
     pub kind: Option<Kind>,
     /// The harm, and who was spared.
     pub headline: String,
-    /// Why, with the setting that decided.
+    /// The sentence of the largest row, or of the rule that decided.
     pub reason: String,
-    /// In order of time. There are more than six only if each is a tenth of the harm.
-    pub steps: Vec<Step>,
+    /// Empty if the headline has said it all.
+    pub clients: Vec<Client>,
+    /// The rows of the worst harm. Without a harm, the faults and what they changed.
+    pub table: Table,
     /// The worst first.
     pub further: Vec<Further>,
     /// What held, how much of the harm is chance, and other ways to it.
     pub notes: Vec<String>,
-    /// The actions of the schedule that the steps tell, and those that they had no room for.
-    pub told: Vec<u32>,
-    pub untold: Vec<u32>,
-    /// How many events the steps had no room for.
-    pub left_out: usize,
     /// The key of the setting that decided.
     pub setting: Option<&'static str>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Step {
-    pub when: Interval,
-    pub text: String,
-    /// Whether somebody was held up in that time.
-    pub is_wait: bool,
-    /// The records or microseconds of the first harm that it accounts for.
-    pub share: u64,
-    /// Those of its phases in the charts.
-    pub numbers: Vec<usize>,
-    /// When somebody was held up. One step can tell several waits that are alike.
-    pub waits: Vec<Interval>,
-}
-
+/// A harm after the first.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Further {
     pub kind: Kind,
     pub harm: String,
-    /// `None` if an earlier line has it.
+    /// `None` if a worse harm has the same.
     pub reason: Option<String>,
-    pub is_in_steps: bool,
-}
-
-impl Step {
-    /// The instant that shows the step. At a wait's first instant, the picture has nothing yet.
-    pub fn instant(&self) -> Time {
-        match self.waits.iter().max_by_key(|(from, to)| to.since(*from)) {
-            Some((from, to)) if self.is_wait => Time(from.0.midpoint(to.0)),
-            _ => self.when.0,
-        }
-    }
-
-    /// `10–18 s`
-    pub fn time(&self) -> String {
-        match [self.when.0, self.when.1].map(rough_instant) {
-            [from, to] if from == to => from,
-            [from, to] => format!(
-                "{}–{to}",
-                from.strip_suffix(" s").filter(|_| to.ends_with(" s")).unwrap_or(&from)
-            ),
-        }
-    }
+    pub table: Table,
 }
 
 impl Further {
     pub fn line(&self) -> String {
         self.reason.as_ref().map_or_else(|| self.harm.clone(), |it| join(&self.harm, it))
-    }
-}
-
-impl Story {
-    /// What follows the steps: the notes, how much is left out, and the further harms.
-    pub fn ending(&self, lang: highwater_words::Lang) -> Vec<String> {
-        let lines = if self.further.len() > FURTHER_MAX { 1 } else { self.further.len() };
-        let (first, rest) = self.further.split_at(lines);
-        // Beside a worse harm, a time without a leader is only named.
-        let is_named = |further: &Further| {
-            further.is_in_steps
-                || further.kind == Kind::Leaderless
-                || self.further.len() > LONG_LIST
-        };
-        let first = first.iter().map(|it| if is_named(it) { it.harm.clone() } else { it.line() });
-        let rest = (!rest.is_empty()).then(|| paragraph(rest.iter().map(|it| it.harm.clone())));
-        let left_out = (self.left_out > 0)
-            .then(|| highwater_words::step(lang).left_out(&count(self.left_out)));
-        left_out.into_iter().chain(self.notes.clone()).chain(first).chain(rest).collect()
     }
 }
 
@@ -130,17 +69,14 @@ pub struct StoryWriter<'a> {
     causes: &'a Causes,
 }
 
-/// A cause, and its words.
-type Explained<'a> = (&'a RootCause, String);
-
 impl<'a> StoryWriter<'a> {
     pub fn new(diagnosed: &'a Diagnosed, sentences: &'a Sentences) -> Self {
         let Diagnosed { diagnosis, causes, .. } = diagnosed;
         StoryWriter { why: diagnosed.why(), sentences, diagnosis, causes }
     }
 
-    pub fn diagnosis(&self) -> &Diagnosis {
-        self.diagnosis
+    pub(crate) fn why(&self) -> &Why<'a> {
+        &self.why
     }
 
     pub(crate) fn run(&self) -> &'a Run {
@@ -159,39 +95,42 @@ impl<'a> StoryWriter<'a> {
         highwater_words::reason(self.sentences.lang())
     }
 
-    fn texts(&self) -> &'static StepTexts {
-        highwater_words::step(self.sentences.lang())
+    fn texts(&self) -> &'static RowTexts {
+        highwater_words::row(self.sentences.lang())
     }
 
-    /// The reason of each harm of line one but its duplicates, in that order.
-    fn of_line_one(&self) -> Vec<Explained<'_>> {
-        let first = self.diagnosis.first_kind();
-        let mut all = Vec::from_iter(first.and_then(|kind| self.explained(kind)));
-        if first == Some(Kind::Lost) && all.iter().all(|(cause, _)| cause.bug.is_none()) {
-            all.extend(self.explained(Kind::Diverged).filter(|(cause, _)| cause.bug.is_some()));
-        }
-        all
+    /// The bug by which replicas have diverged, if line one names that beside a loss.
+    fn bug_in_line_one(&self) -> Option<Kind> {
+        let bug_of = |kind| self.diagnosis.causes(Some(kind)).first().and_then(|it| it.bug);
+        let is_new = self.diagnosis.first_kind() == Some(Kind::Lost)
+            && bug_of(Kind::Lost).is_none()
+            && bug_of(Kind::Diverged).is_some();
+        is_new.then_some(Kind::Diverged)
     }
 
-    pub(crate) fn line_two(&self) -> String {
+    fn line_two(&self) -> String {
         let t = self.reasons();
-        let mut sentences: Vec<String> = match self.diagnosis.first_kind() {
-            Some(_) => self.of_line_one().into_iter().map(|(_, text)| text).collect(),
-            None => {
-                self.reasons_without_harm().into_iter().take(self.absorbed_in_line_two()).collect()
-            }
-        };
-        let has_election =
-            self.diagnosis.transitions.iter().any(|it| it.kind == TransitionKind::Elected);
-        if has_election && self.why.features().elects_most_up_to_date {
+        let first = self.diagnosis.first_kind();
+        let kinds = first.into_iter().chain(self.bug_in_line_one());
+        let mut sentences = Vec::from_iter(kinds.filter_map(|kind| self.reason_for(kind)));
+        if first.is_none() {
+            sentences
+                .extend(self.reasons_without_harm().into_iter().take(self.absorbed_in_line_two()));
+        }
+        let mut subjects = self.why.subjects().iter();
+        if self.why.features().elects_most_up_to_date
+            && subjects.clone().any(|it| matches!(it.what, What::Elected { .. }))
+        {
             sentences.push(t.longest_log.to_owned());
         }
         let has_commands = self.diagnosis.script.iter().any(|event| event.is_command);
-        match self.diagnosis.first_kind() {
+        match first {
             _ if !sentences.is_empty() => paragraph(sentences),
             Some(_) => t.unknown.to_owned(),
             None if self.diagnosis.assessment.stopped.is_some() => t.rest_unknown.to_owned(),
-            None if has_commands && self.diagnosis.transitions.is_empty() => t.no_change.to_owned(),
+            None if has_commands && !subjects.any(|it| it.what.is_change()) => {
+                t.no_change.to_owned()
+            }
             None => t.no_failure.to_owned(),
         }
     }
@@ -199,115 +138,48 @@ impl<'a> StoryWriter<'a> {
     pub fn story(&self) -> Story {
         let assessment = &self.diagnosis.assessment;
         let lang = self.sentences.lang();
-        let mut story = Story {
-            kind: self.diagnosis.first_kind(),
+        let kind = self.diagnosis.first_kind();
+        let absorbed = if kind.is_none() { self.reasons_without_harm() } else { Vec::new() };
+        let held = assessment.conclusions[1..].iter();
+        let held = held.filter(|it| matches!(it, Conclusion::ExactlyOnce { .. }));
+        let notes = absorbed.into_iter().skip(self.absorbed_in_line_two());
+        let notes = notes.chain(held.map(|conclusion| conclusion.sentence(lang)));
+        Story {
+            kind,
             headline: assessment.first_line(lang),
             reason: self.line_two(),
-            setting: self.diagnosis.lead().and_then(|lead| self.setting_of(lead)),
-            ..Story::default()
-        };
-        let told = self.tell(&mut story, self.candidates());
-        story.further = without_repeats(&story, self.further(&told));
-        let held = assessment.conclusions[1..]
-            .iter()
-            .filter(|it| matches!(it, Conclusion::ExactlyOnce { .. }));
-        let absorbed = if story.kind.is_none() { self.reasons_without_harm() } else { Vec::new() };
-        story.notes = absorbed.into_iter().skip(self.absorbed_in_line_two()).collect();
-        story.notes.extend(held.map(|conclusion| conclusion.sentence(lang)));
-        story.notes.extend(self.notes_of_trials(&story));
-        story
+            clients: self.what_clients_saw(),
+            table: self.table(kind, &Shown::of(self.diagnosis.rows(kind))),
+            further: self.further(),
+            notes: notes.chain(self.notes_of_trials()).collect(),
+            setting: self.deciding_setting(),
+        }
     }
 
-    /// The harms after the first, each with its reason unless an earlier line has that.
-    fn further(&self, told: &[Arc<Obstacle>]) -> Vec<Further> {
-        let assessment = &self.diagnosis.assessment;
-        let lang = self.sentences.lang();
-        let mut said = self.of_line_one();
-        let mut all = Vec::new();
-        for stated in assessment.stated().skip(1) {
-            let kind = stated.impact.kind;
-            let is_new = |(cause, text): &Explained| {
-                said.iter().all(|(known, words)| !known.has_same_root(cause) && words != text)
-            };
-            // The event that stopped a producer would only repeat the harm.
-            let says_more = |(cause, _): &Explained| {
-                kind != Kind::ProducerFailed || cause.rule != Rule::Unlisted
-            };
-            let limit = || {
-                let cause =
-                    self.diagnosis.causes(Some(kind)).iter().find(|it| it.rule == Rule::GaveUp)?;
-                Some((cause, self.reason_of(cause)?)).filter(is_new)
-            };
-            // An election that an earlier line has explains a skip only with the reader's part.
-            let readers_part = || {
-                let is_skip = matches!(kind, Kind::Skipped | Kind::Missed);
-                let (cause, text) = self.explained(kind).filter(|_| is_skip)?;
-                let rest = paragraph(sentences_of(&text).skip(1).map(str::to_owned));
-                (cause.rule == Rule::UncleanElection && !rest.is_empty()).then_some((cause, rest))
-            };
-            let is_same_kind = Some(kind) == assessment.first_kind();
-            let explained = self.explained(kind).filter(is_new).filter(says_more).or_else(limit);
-            let explained = explained.or_else(readers_part).filter(|_| !is_same_kind);
-            let is_in_line_one = Some(kind) == assessment.second_kind();
-            let harm = match (is_in_line_one, &explained) {
-                (false, _) => Conclusion::Harm(stated.clone()).sentence(lang),
-                (true, Some(_)) if kind.severity() == Severity::Repeat => {
-                    self.reasons().of_the_copies.into()
-                }
-                (true, _) => continue,
-            };
-            let wait = explained.as_ref().and_then(|(cause, _)| cause.wait.as_ref());
-            let is_in_steps = wait
-                .filter(|wait| {
-                    !matches!(
-                        wait.obstacle.rule,
-                        Rule::TooLarge | Rule::Deleted | Rule::TakenOver | Rule::Unlisted
-                    )
-                })
-                .is_some_and(|wait| told.iter().any(|it| Arc::ptr_eq(it, &wait.obstacle)));
-            let reason = explained.as_ref().map(|(_, text)| text.clone());
-            // Line one has named it, so its reason goes before the other harms.
-            let place = if is_in_line_one { 0 } else { all.len() };
-            all.insert(place, Further { kind, harm, reason, is_in_steps });
-            said.extend(explained);
-        }
+    /// Each harm as a verdict states it, the worst first. Writes can have two sentences.
+    fn statements(&self) -> Vec<(Kind, String)> {
+        let (assessment, lang) = (&self.diagnosis.assessment, self.sentences.lang());
+        let stated = assessment.conclusions.iter();
+        let stated = stated.filter_map(|it| Some((it.kind()?, it.sentence(lang))));
         let unfinished = assessment.notices.iter().find(|notice| notice.is_harm());
-        if let Some(notice) =
-            unfinished.filter(|_| assessment.first_kind() != Some(Kind::Unfinished))
-        {
-            let kind = Kind::Unfinished;
-            let reason = self.reason_for(kind).filter(|it| said.iter().all(|(_, text)| text != it));
-            all.push(Further {
-                kind,
-                harm: headline::notice(notice, lang),
-                reason,
-                is_in_steps: false,
-            });
-        }
-        all
+        stated.chain(unfinished.map(|it| (Kind::Unfinished, headline::notice(it, lang)))).collect()
     }
-}
 
-/// The sentences of a text, each with its full stop.
-pub fn sentences_of(text: &str) -> impl Iterator<Item = &str> {
-    let all = text.split_inclusive(". ").flat_map(|own| own.split_inclusive('。'));
-    all.map(str::trim).filter(|own| !own.is_empty())
-}
-
-/// Takes the sentences out of further reasons that an earlier line has.
-fn without_repeats(story: &Story, mut all: Vec<Further>) -> Vec<Further> {
-    let lines = story.steps.iter().map(|step| &*step.text).chain([&*story.reason]);
-    let mut said: Vec<String> = lines.flat_map(sentences_of).map(str::to_owned).collect();
-    for further in &mut all {
-        let reason = further.reason.take().unwrap_or_default();
-        // The last sentence has the rule. Without it, the others would be no reason.
-        if sentences_of(&reason).last().is_some_and(|rule| said.iter().any(|it| it == rule)) {
-            continue;
-        }
-        let new = sentences_of(&reason).map(str::to_owned).filter(|it| !said.contains(it));
-        let new: Vec<String> = new.collect();
-        said.extend(new.iter().cloned());
-        further.reason = new.into_iter().reduce(|all, next| join(&all, &next));
+    fn further(&self) -> Vec<Further> {
+        let statements = self.statements();
+        let further = |(place, (kind, harm)): (usize, &(Kind, String))| {
+            let mut worse = statements[..place].iter().map(|(kind, _)| *kind);
+            let is_second = worse.clone().any(|other| other == *kind);
+            let is_said = worse.any(|other| self.diagnosis.have_same_reason(other, *kind))
+                || self.bug_in_line_one() == Some(*kind);
+            let rows = if is_second { &[] } else { self.diagnosis.rows(Some(*kind)) };
+            Further {
+                kind: *kind,
+                harm: harm.clone(),
+                reason: if is_second || is_said { None } else { self.reason_for(*kind) },
+                table: self.table(Some(*kind), &Shown::of(rows)),
+            }
+        };
+        statements.iter().enumerate().skip(1).map(further).collect()
     }
-    all
 }

@@ -1,6 +1,5 @@
 //! Phases and stages as sentences.
 
-use highwater_protocol::order::each_once;
 use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, order};
 use highwater_scenario::libraries::Library;
 use highwater_sim::ledger::Interval;
@@ -75,7 +74,7 @@ impl Sentences {
         let (t, ToldPhase { phase, waiter, partition, .. }) = (self.story(), told);
         if phase.is_retry() {
             let leader = phase.chain.iter().find(|wait| wait.kind == WaitKind::NewLeader);
-            let name = |wait| self.waiter(phase, *waiter, wait);
+            let name = |wait| self.waiter(&phase.chain, *waiter, wait);
             return capital(match (leader, phase.chain.first()) {
                 (Some(wait), _) => t.found_leader(&name(wait), &self.names().nodes(&wait.peers)),
                 (None, Some(wait)) => t.tried_again(&name(wait)),
@@ -90,13 +89,13 @@ impl Sentences {
                 || next.is_some_and(|next| next.kind.is_fault() && Some(next.node) == wait.peer())
         };
         let waits = phase.chain.iter().enumerate().filter(is_told).map(|(_, wait)| wait);
-        self.waits(phase, *waiter, *partition, &Vec::from_iter(waits))
+        self.waits(&phase.chain, *waiter, *partition, &Vec::from_iter(waits))
     }
 
     /// Some waits of a phase, with one sentence for those that are alike.
     pub(super) fn waits(
         &self,
-        phase: &Phase,
+        chain: &[Wait],
         waiter: Waiter,
         id: PartitionId,
         all: &[&Wait],
@@ -104,11 +103,11 @@ impl Sentences {
         use WaitKind::*;
         paragraph(alike(all).into_iter().map(|(wait, nodes, peers)| {
             let whom = match wait.kind {
-                MinIsr | Acks => list(&peers),
-                EligibleReplica => self.names().any_of(&peers),
+                MinIsr | Acks => list(&order::distinct(peers.clone())),
+                EligibleReplica => self.names().any_of(&order::distinct(peers.clone())),
                 OpenTransaction if peers.is_empty() => self.story().a_producer.to_owned(),
                 OpenTransaction | Takeover => self.names().writer(peers[0]),
-                _ => self.names().nodes(&peers),
+                _ => self.names().nodes(&order::distinct(peers.clone())),
             };
             let detail = match wait.kind {
                 SlowDisk | SlowBroker | SlowLink | ControllerElection => {
@@ -120,16 +119,20 @@ impl Sentences {
             };
             let partition = self.names().partition(wait.partition.unwrap_or(id));
             let who = match nodes[..] {
-                [_] => self.waiter(phase, waiter, wait),
-                _ => self.names().nodes(&nodes),
+                [_] => self.waiter(chain, waiter, wait),
+                _ => self.names().nodes(&order::distinct(nodes.clone())),
             };
             let is_read = matches!(waiter, Waiter::Consumer(_) | Waiter::Group(_));
-            let is_of_reader = phase.chain.windows(2).any(|pair| {
-                pair[0].kind == OpenTransaction && pair[0].node == wait.node && pair[1] == *wait
+            let is_of_reader = chain.windows(2).any(|pair| {
+                pair[0].kind == OpenTransaction
+                    && pair[0].node == wait.node
+                    && pair[1].is_same(wait)
             });
             // Some waits read differently by their place in a chain.
             let name = match wait.kind {
-                MinIsr if partition.starts_with("__transaction_state/") => "state_min_isr",
+                MinIsr if self.names().has_transaction_state(wait.partition.unwrap_or(id)) => {
+                    "state_min_isr"
+                }
                 MinIsr if is_read && wait.partition == Some(id) => "read_min_isr",
                 TransactionCoordinator if is_of_reader => "only_coordinator",
                 kind => kind.name(),
@@ -203,47 +206,37 @@ impl Sentences {
 
     /// A stage in the life of records, or a decision.
     pub fn stage(&self, stage: &Stage) -> String {
-        self.stages(std::slice::from_ref(stage))
+        self.stage_of(stage, &[stage.node])
     }
 
-    /// Stages of one kind in one sentence. Those of copies must have the same number of records.
-    pub(super) fn stages(&self, all: &[Stage]) -> String {
+    /// The same for nodes whose copies fared alike.
+    pub(super) fn stage_of(&self, stage: &Stage, nodes: &[NodeId]) -> String {
         use StageKind::*;
-        let (names, stage) = (self.names(), &all[0]);
-        let writers = |nodes: Vec<NodeId>| match nodes.iter().all(|node| names.is_broker(*node)) {
-            true => names.nodes(&nodes),
+        let names = self.names();
+        let writers = |nodes: &[NodeId]| match nodes.iter().all(|node| names.is_broker(*node)) {
+            true => names.nodes(nodes),
             false => names.list(nodes.iter().map(|node| names.writer(*node)).collect()),
         };
         let whom = match (stage.kind, stage.error) {
             (_, Some(error)) => error.name().to_owned(),
             (Isr | AckedByFewer, _) => list(&stage.others),
-            _ => writers(each_once(all.iter().flat_map(|own| own.others.iter().copied()))),
+            _ => writers(&stage.others),
         };
-        let settings = all.iter().filter_map(|own| {
-            let setting = own.setting?;
-            Some(match self.key(own.node, setting.key) {
-                key if matches!(setting.value, crate::why::Value::Duration(_)) => {
-                    self.story().setting(key, &value(&setting))
-                }
-                key => format!("{key}={}", value(&setting)),
-            })
+        let setting = stage.setting.map(|setting| match self.key(stage.node, setting.key) {
+            key if matches!(setting.value, crate::why::Value::Duration(_)) => {
+                self.story().setting(key, &value(&setting))
+            }
+            key => format!("{key}={}", value(&setting)),
         });
-        let nodes = order::distinct(all.iter().map(|own| own.node));
         let who = match stage.kind {
             Read | Joined | Left | Expelled | Revoked | Assigned | MemberRemoved => {
-                names.nodes(&nodes)
+                names.nodes(nodes)
             }
             _ => writers(nodes),
         };
-        let records = match stage.is_of_a_copy() {
-            true => stage.records,
-            false => all.iter().map(|own| own.records).sum(),
-        };
-        let kind =
-            if all.iter().any(|own| own.kind == AckedAlone) { AckedAlone } else { stage.kind };
         let partition = stage.partition.map_or("", |id| names.partition(id));
-        let values = [&who, &whom, partition, &names.list(each_once(settings)), &count(records)];
-        capital(by_kind::stage(self.lang(), kind.word(), values))
+        let values = [&who, &whom, partition, &setting.unwrap_or_default(), &count(stage.records)];
+        capital(by_kind::stage(self.lang(), stage.kind.word(), values))
     }
 
     fn started(&self, nodes: &[NodeId]) -> String {
@@ -251,8 +244,8 @@ impl Sentences {
     }
 
     /// A member and its output are one node, with two names.
-    fn waiter(&self, phase: &Phase, waiter: Waiter, wait: &Wait) -> String {
-        let mut before = phase.chain.iter().take_while(|own| *own != wait);
+    fn waiter(&self, chain: &[Wait], waiter: Waiter, wait: &Wait) -> String {
+        let mut before = chain.iter().take_while(|own| !own.is_same(wait));
         let writes = matches!(waiter, Waiter::Producer(_))
             || before.any(|own| matches!(own.kind, WaitKind::Output | WaitKind::OpenTransaction));
         if writes && !wait.kind.is_fault() {

@@ -3,14 +3,12 @@
 mod faults;
 mod reasons;
 
-use super::figures::{count, duration, rough_duration, runs};
-use super::story::StoryWriter;
+use super::figures::{count, duration, rough_duration, runs, short_instant};
+use super::waits::paragraph;
 use super::{Names, Texts, capital};
-use crate::Diagnosed;
+
 use crate::names::Say;
-use crate::why::{
-    Because, Explanation, Fault, Group, Reason, Setting, Slow, Source, Subject, Value, What,
-};
+use crate::why::{Because, Explanation, Fault, Reason, Setting, Source, Subject, Value, What};
 use highwater_protocol::config::Features;
 use highwater_protocol::{ErrorCode, Micros, NodeId};
 use highwater_scenario::Lang;
@@ -41,42 +39,9 @@ impl Sentences {
         self.names.texts
     }
 
-    /// The whole explanation, a sentence each: what happened, the reason, then how it came about.
-    /// A harm has the reason that the diagnosis gives.
-    pub fn diagnosed(
-        &self,
-        diagnosed: &Diagnosed,
-        Group { explanation, values }: &Group,
-    ) -> Vec<String> {
-        let reason = StoryWriter::new(diagnosed, self).reason_for_subject(&explanation.subject);
-        self.explained(explanation, values, reason)
-    }
-
-    /// Only that reason. An election or a change of an ISR has its gist.
-    pub fn main_reason(&self, diagnosed: &Diagnosed, explanation: &Explanation) -> String {
-        let reason = StoryWriter::new(diagnosed, self).reason_for_subject(&explanation.subject);
-        reason.unwrap_or_else(|| self.gist(explanation))
-    }
-
-    fn explained(
-        &self,
-        explanation: &Explanation,
-        values: &[(u64, u64)],
-        reason: Option<String>,
-    ) -> Vec<String> {
-        let has_gist = reason.is_none();
-        let reason = reason.unwrap_or_else(|| self.gist(explanation));
-        // The details don't begin with what the gist has said.
-        let is_said = |detail: &&Reason| match detail.because {
-            Because::Fault(fault) => explanation.gist.blamed().any(|it| it.fact == fault.fact),
-            _ => Slow::of(detail).is_some_and(|slow| explanation.gist.has_slow(slow)),
-        };
-        let details = explanation.story();
-        let details = details.iter().skip_while(|reasons| has_gist && reasons.iter().all(is_said));
-        let details = details.map(|reasons| self.together(reasons));
-        let details: Vec<String> = details.filter(|detail| !reason.contains(detail)).collect();
-        let what = self.subject_with(&explanation.subject, values) + self.full_stop();
-        [what, reason].into_iter().chain(details).collect()
+    /// The reason of an event that is no harm: its last faults, and its nearest reason.
+    pub fn nearest(&self, explanation: &Explanation) -> String {
+        paragraph(explanation.nearest().iter().map(|reasons| self.together(reasons)))
     }
 
     pub(crate) fn full_stop(&self) -> &'static str {
@@ -93,7 +58,7 @@ impl Sentences {
 
     /// `values` are the numbers of its records, if they have gaps.
     #[expect(clippy::too_many_lines, reason = "a flat match over all subjects")]
-    fn subject_with(&self, subject: &Subject, values: &[(u64, u64)]) -> String {
+    pub(super) fn subject_with(&self, subject: &Subject, values: &[(u64, u64)]) -> String {
         let t = self.texts();
         let say = |value: &dyn Say| value.say(&self.names);
         let partition = &subject.partition;
@@ -200,24 +165,30 @@ impl Sentences {
         })
     }
 
-    /// One sentence for reasons that [`Explanation::story`] puts together.
+    /// One sentence for reasons that [`crate::why::in_order`] puts together, with their time.
     pub fn together(&self, reasons: &[&Reason]) -> String {
-        let faults = reasons.iter().filter_map(|reason| match &reason.because {
-            Because::Fault(fault) => Some(*fault),
+        let t = self.texts();
+        let faults: Vec<Fault> = reasons.iter().filter_map(|reason| reason.fault()).collect();
+        let links = Vec::from_iter(reasons.iter().filter_map(|reason| match reason.because {
+            Because::SlowLink { link, .. } => Some(link),
             _ => None,
-        });
-        let slow = reasons.iter().filter_map(|reason| Slow::of(reason));
-        let (faults, slow): (Vec<Fault>, Vec<Slow>) = (faults.collect(), slow.collect());
-        let clause = match (&faults[..], &slow[..], reasons) {
-            ([], [], [reason, ..]) => return self.reason(reason),
-            ([], ..) => self.names.clauses(self.slow(&slow)),
-            _ => self.faults(&faults, None),
-        };
-        capital(clause + self.texts().full_stop)
+        }));
+        let first = reasons[0];
+        capital(match (&first.because, first.time) {
+            (Because::Fault(_), _) => self.faults(&faults) + t.full_stop,
+            (Because::SlowLink { latency, .. }, _) => {
+                t.slow_link(&self.names.links(&links), &duration(*latency), &count(links.len()))
+                    + t.full_stop
+            }
+            (because, Some(time)) if because.is_decision() => {
+                self.story().at(&short_instant(time), &self.because(first))
+            }
+            _ => self.because(first),
+        })
     }
 
     pub fn reason(&self, reason: &Reason) -> String {
-        capital(self.because(reason))
+        self.together(&[reason])
     }
 
     pub(super) fn node(&self, node: NodeId) -> String {

@@ -4,7 +4,7 @@ use highwater_protocol::group::GroupId;
 use highwater_protocol::topic::TOPIC_IDS;
 use highwater_protocol::{NodeId, PartitionId, TopicId};
 use highwater_sim::Run;
-use highwater_sim::schedule::{Client, CombinedNode, DEFAULT_LOG_DIR, Rack, Role};
+use highwater_sim::schedule::{Client, CombinedNode, DEFAULT_LOG_DIR, Rack};
 use std::ops::Range;
 
 /// The names that a script gives to what the model numbers, in no language yet.
@@ -33,11 +33,13 @@ pub struct Roster {
     /// By partition id: `orders/0`.
     partitions: Vec<String>,
     pub(crate) has_one_partition: bool,
-    /// Each action that was written with a role, that role, and the broker that had it.
-    pub(crate) holders: Vec<(u32, Role, NodeId)>,
 }
 
 impl Roster {
+    pub(crate) fn has_transaction_state(&self, id: PartitionId) -> bool {
+        self.partition(id).starts_with("__transaction_state/")
+    }
+
     /// The names in a run; partitions that come to be while it runs are known at its end.
     pub fn new(run: &Run) -> Roster {
         let schedule = run.schedule();
@@ -49,12 +51,8 @@ impl Roster {
         let consumers = schedule.consumers.iter().enumerate();
         let owned =
             |(actions, racks): (_, Vec<&Rack>)| (actions, racks.into_iter().cloned().collect());
-        let holders = schedule.environment.resolved.keys().flat_map(|index| {
-            schedule.roles_of(*index).into_iter().map(|(role, node)| (*index, role.clone(), node))
-        });
         Roster {
             has_one_partition: run.history().partitions.len() == 1,
-            holders: holders.collect(),
             controller: schedule.controller,
             voters: schedule.voters.clone(),
             combined: schedule.environment.combined.clone(),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_protocol::{Time, order};
 use highwater_sim::ledger::Interval;
 
-use super::{Because, Explanation, Fault, Reason, Subject, Why};
+use super::{Explanation, Fault, Reason, Subject, Why};
 use crate::causes::{Causes, Faults, Piece};
 
 /// Maximum number of a roll's last steps to name.
@@ -21,7 +21,7 @@ impl Why<'_> {
     }
 
     /// Whether a subject is about the producer, consumer or group with this index, or about none.
-    fn is_of(&self, subject: &Subject, index: u16) -> bool {
+    pub(crate) fn is_of(&self, subject: &Subject, index: u16) -> bool {
         let client = subject.what.client();
         let client =
             client.and_then(|it| self.run.producer_index(it).or(self.run.consumer_index(it)));
@@ -53,10 +53,7 @@ impl Why<'_> {
         let faults = Arc::new(self.faults.preferring(&actions));
         let why = Why { faults, ..*self };
         let mut reasons = why.explain_from_history(subject).reasons;
-        let action_of = |reason: &Reason| match reason.because {
-            Because::Fault(fault) => Some(fault.action),
-            _ => None,
-        };
+        let action_of = |reason: &Reason| reason.fault().map(|fault| fault.action);
         reasons.retain(|reason| action_of(reason).is_none_or(|action| actions.contains(&action)));
         // Another partition may have needed other faults at the same time.
         let here = pieces.iter().filter(|piece| piece.worst.1 == subject.partition);
@@ -68,8 +65,8 @@ impl Why<'_> {
                 && reasons.iter().all(|reason| action_of(reason) != Some(fault.action))
         });
         reasons.extend(unnamed.into_iter().map(Reason::from));
-        let gist = why.gist(subject, &reasons);
-        Some(Explanation { subject: subject.clone(), gist, reasons, features: *self.features() })
+
+        Some(Explanation { subject: subject.clone(), reasons, features: *self.features() })
     }
 
     /// What these lines did to nodes and links, in order of time: the `most` last steps of each.

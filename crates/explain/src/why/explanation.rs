@@ -1,7 +1,7 @@
 //! An explanation as data: what is explained, and the reasons, nearest first.
 
 use super::Subject;
-use super::gist::Gist;
+
 use super::group::InGroup;
 use super::reference::Reference;
 use super::transactions::InTransaction;
@@ -19,45 +19,62 @@ use highwater_sim::schedule::LinkSpec;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Explanation {
     pub subject: Subject,
-    pub gist: Gist,
+
     /// Why, from the nearest reason back to the faults and settings at the root.
     pub reasons: Vec<Reason>,
     /// The rules in force, which settle what a reason rests on.
     pub features: Features,
 }
 
+/// Reasons in order of time. Links that are slow from the start come first, and other reasons
+/// without a time of their own take `time`. The same fault of several nodes or links is one reason.
+pub fn in_order(reasons: &[Reason], time: Time) -> Vec<Vec<&Reason>> {
+    let mut ordered = Vec::from_iter(reasons);
+    let when = |reason: &&Reason| match reason.because {
+        Because::SlowLink { .. } => Time::ZERO,
+        _ => reason.time.unwrap_or(time),
+    };
+    order::sort_by_key(&mut ordered, |reason| (when(reason), reason.because.rank()));
+    let similar = ordered.chunk_by(|one, next| one.because.is_similar(&next.because));
+    similar.map(<[_]>::to_vec).collect()
+}
+
+/// Every setting that plays a part, each once, in the order of the reasons.
+pub fn settings(reasons: &[Reason]) -> Vec<Setting> {
+    each_once(reasons.iter().flat_map(|reason| &reason.settings).copied())
+}
+
+pub fn references(reasons: &[Reason], features: &Features) -> Vec<Reference> {
+    each_once(reasons.iter().flat_map(|reason| {
+        let settings = reason.settings.iter().filter(|setting| setting.is_kafkas());
+        let settings = settings.map(|setting| Reference::Setting(setting.key));
+        let kips = reason.because.kips(features).iter().copied().map(Reference::Kip);
+        kips.chain(settings)
+    }))
+}
+
 impl Explanation {
-    /// The reasons in order of time. Links that are slow from the start come first. Other reasons
-    /// without a time of their own take the subject's. If several nodes or links have the same
-    /// fault, that is one reason.
-    pub fn story(&self) -> Vec<Vec<&Reason>> {
-        let mut ordered: Vec<&Reason> = self.reasons.iter().collect();
-        let when = |reason: &&Reason| match reason.because {
-            Because::SlowLink { .. } => Time::ZERO,
-            _ => reason.time.unwrap_or(self.subject.time),
-        };
-        order::sort_by_key(&mut ordered, |reason| (when(reason), reason.because.rank()));
-        let mut story: Vec<Vec<&Reason>> = Vec::new();
-        for reason in ordered {
-            match story.last_mut() {
-                Some(last) if last[0].because.is_similar(&reason.because) => last.push(reason),
-                _ => story.push(vec![reason]),
-            }
-        }
-        story
+    /// The faults among its reasons.
+    pub fn faults(&self) -> impl Iterator<Item = Fault> {
+        self.reasons.iter().filter_map(Reason::fault)
+    }
+
+    /// The last faults, and then the reason that says most by itself.
+    pub fn nearest(&self) -> Vec<Vec<&Reason>> {
+        const FAULTS_MAX: usize = 2;
+        let mut all = in_order(&self.reasons, self.subject.time);
+        all.retain(|similar| similar[0].fault().is_some());
+        all.drain(..all.len().saturating_sub(FAULTS_MAX));
+        let others = self.reasons.iter().filter(|reason| reason.fault().is_none());
+        all.extend(others.min_by_key(|it| !it.because.is_decisive()).map(|reason| vec![reason]));
+        all
     }
 
     /// The instant from which on the cause can be seen: the start of what is explained, or the
     /// first fault behind it if that came later. A fault also affects records sent before it.
     pub fn seen_from(&self) -> Time {
-        let first = self.gist.earlier.as_deref().unwrap_or(&self.gist);
-        let fault = first.faults.first().map_or(Time::ZERO, |fault| fault.time);
+        let fault = self.faults().map(|fault| fault.time).min().unwrap_or(Time::ZERO);
         self.subject.time.max(fault.min(self.subject.until.unwrap_or(fault)))
-    }
-
-    /// Every setting that plays a part, each once, in the order of the reasons.
-    pub fn settings(&self) -> Vec<Setting> {
-        each_once(self.reasons.iter().flat_map(|reason| &reason.settings).copied())
     }
 
     pub fn rules(&self) -> Vec<&'static str> {
@@ -65,15 +82,6 @@ impl Explanation {
             let waits = reason.phase().into_iter().flat_map(|told| &told.phase.chain);
             let of_waits = waits.flat_map(|wait| super::rules::of_wait(wait.kind, &self.features));
             reason.because.rules(&self.features).iter().chain(of_waits).copied()
-        }))
-    }
-
-    pub fn references(&self) -> Vec<Reference> {
-        each_once(self.reasons.iter().flat_map(|reason| {
-            let settings = reason.settings.iter().filter(|setting| setting.is_kafkas());
-            let settings = settings.map(|setting| Reference::Setting(setting.key));
-            let kips = reason.because.kips(&self.features).iter().copied().map(Reference::Kip);
-            kips.chain(settings)
         }))
     }
 }
@@ -125,6 +133,10 @@ impl Reason {
     /// This reason, then what lies behind it.
     pub(crate) fn then<R: Into<Reason>>(self, more: impl IntoIterator<Item = R>) -> Vec<Reason> {
         [self].into_iter().chain(more.into_iter().map(Into::into)).collect()
+    }
+
+    pub fn fault(&self) -> Option<Fault> {
+        if let Because::Fault(fault) = self.because { Some(fault) } else { None }
     }
 
     pub(crate) fn phase(&self) -> Option<&super::ToldPhase> {
@@ -435,6 +447,23 @@ impl Because {
     /// Whether it moves a leader without any failure.
     pub(crate) fn is_handover(&self) -> bool {
         matches!(self, Because::Preferred { .. } | Because::MoveAsked { .. })
+    }
+
+    /// Whether it is a decision that can be a row. Its sentence doesn't have its time.
+    pub(crate) fn is_decision(&self) -> bool {
+        match self {
+            Because::Group(InGroup::Rebalanced { .. }) => false,
+            Because::Group(_) | Because::Transaction(_) => true,
+            _ => matches!(self, Because::Expired { .. } | Because::ElectedWithout { .. }),
+        }
+    }
+
+    /// Whether it explains an event better than the nearest reason does.
+    fn is_decisive(&self) -> bool {
+        use Because::*;
+        self.is_handover()
+            || matches!(self, UncleanAllowed { .. } | WaitsFor { .. } | ElectedWithout { .. })
+            || matches!(self, Asked | ReassignmentComplete { .. } | DiskFull { .. })
     }
 
     /// The order within one instant: faults first, then what the controller did about a broker,

@@ -3,21 +3,11 @@
 use super::gather::TOGETHER;
 use super::loss::both;
 use super::{Detail, Harmed, Numbered};
-use super::{Explanation, Subject, What, Why};
+use super::{Subject, What, Why};
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::Run;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Election, RecordRun, Span};
-
-/// One explanation for several subjects. A producer writes to its partitions in turn, so the
-/// records that one failure takes have numbers with gaps, and each run of numbers is a subject.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Group {
-    /// Its subject has the first number, and the count of all.
-    pub explanation: Explanation,
-    /// The numbers as `(first, count)`; empty if the subject has all there is to say.
-    pub values: Vec<(u64, u64)>,
-}
 
 /// Records of one producer that went the same way.
 #[derive(Clone, Debug)]
@@ -191,7 +181,7 @@ fn similar(a: &RecordRun, b: &RecordRun) -> bool {
 }
 
 impl Why<'_> {
-    /// The records that a subject is about, or the subject of a [`Group`].
+    /// The records that a subject is about, or one that [`Why::whole`] has made.
     pub(crate) fn records(&self, subject: &Subject) -> Option<&Records> {
         let (part, group, count) = self.part_and_group(subject)?;
         Some(if count == part.count() { part } else { group })
@@ -210,18 +200,14 @@ impl Why<'_> {
         Some((part, group, count))
     }
 
-    /// Whether [`Why::group`] explains a subject together with an earlier one.
+    /// Whether a subject is explained together with an earlier one.
     pub fn is_grouped_with_earlier(&self, subject: &Subject) -> bool {
         self.losses_of(subject).is_some_and(|(part, group)| part.first() != group.first())
     }
 
-    /// Explains a subject together with all that went the same way.
-    pub fn group(&self, subject: &Subject) -> Group {
-        let (whole, values) = self.whole(subject);
-        Group { explanation: self.explain(&whole), values }
-    }
-
-    /// The subject and the numbers of a [`Group`].
+    /// One subject for all records that went the same way, and their numbers as `(first, count)`. A
+    /// producer writes to its partitions in turn, so the records that one failure takes have
+    /// numbers with gaps, and each run of numbers is a subject of its own.
     pub(crate) fn whole(&self, subject: &Subject) -> (Subject, Vec<(u64, u64)>) {
         let (mut whole, mut values) = (subject.clone(), Vec::<(u64, u64)>::new());
         if let Some((_, group)) = self.losses_of(subject)

@@ -22,6 +22,13 @@ impl Why<'_> {
         }
         reasons.extend(self.trigger(&change));
         reasons.extend(self.enters_elr(&change));
+        // No replica in sync was left, so each one that was out has a part in it.
+        let is_leaderless = change.after.leader.is_none() && !self.is_first_step(&change);
+        if change.moves_leader() && (is_leaderless || change.is_unclean()) {
+            let replicas = change.after.replicas.iter();
+            let out = replicas.filter_map(|replica| self.out_of_service(*replica, change.time));
+            reasons.extend(out.map(Reason::from));
+        }
         reasons
     }
 

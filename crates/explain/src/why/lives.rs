@@ -179,10 +179,14 @@ impl Stage {
             && (self.kind != StageKind::Isr || earlier.kind == StageKind::Isr)
     }
 
-    fn goes_with(&self, other: &Stage) -> bool {
+    /// Whether the same happened, to whichever records and at whichever time.
+    pub(crate) fn is_like(&self, other: &Stage) -> bool {
         let what = |own: &Stage| (own.kind, own.node, own.setting, own.error);
-        what(self) == what(other)
-            && self.others == other.others
+        what(self) == what(other) && self.others == other.others
+    }
+
+    fn goes_with(&self, other: &Stage) -> bool {
+        self.is_like(other)
             && self.when.0.since(other.when.1).max(other.when.0.since(self.when.1)) <= TOGETHER
     }
 }

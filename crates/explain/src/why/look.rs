@@ -1,6 +1,6 @@
 //! Looking things up in a run: facts, registrations, series.
 
-use super::{Because, CHAIN_MAX, FaultKind, Reason, Slow, Why};
+use super::{Because, CHAIN_MAX, FaultKind, Reason, Why};
 use super::{Setting, Value};
 use highwater_protocol::broker::ReplicaView;
 use highwater_protocol::config::Features;
@@ -8,7 +8,7 @@ use highwater_protocol::metadata::PartitionRegistration as Registration;
 use highwater_protocol::{
     ChangeCause, Event, FactId, LeaderEpoch, NodeId, Offset, PartitionChange, PartitionId, Time,
 };
-use highwater_sim::Process;
+
 use highwater_sim::history::Interval;
 use highwater_sim::ledger::Availability;
 use highwater_sim::{Fact, PartitionHistory, ReplicaHistory, Run, TraceEvent};
@@ -275,13 +275,16 @@ impl<'a> Why<'a> {
     /// one of them or between them, unless the script makes something slower from the start on.
     pub(super) fn kept_back(&self, who: NodeId, leader: NodeId, when: Interval) -> Option<Reason> {
         let fault = self.faults.between(who, leader, when);
-        let is_larger = |reason: &Reason| match (fault, Slow::of(reason)) {
-            (Some(fault), Some(Slow::Link(_, latency) | Slow::Answers(_, latency))) => {
-                // A slowed link no longer has the latency that it began with.
+        let is_larger = |reason: &Reason| {
+            let latency = match reason.because {
+                Because::SlowLink { latency, .. } => Some(latency),
+                _ => reason.duration(),
+            };
+            // A slowed link no longer has the latency that it began with.
+            fault.is_none_or(|fault| {
                 !matches!(fault.kind, FaultKind::Slowed(..))
-                    && fault.kind.latency().is_some_and(|own| own < latency)
-            }
-            _ => true,
+                    && fault.kind.latency().is_some_and(|own| Some(own) < latency)
+            })
         };
         let from_the_start = self.slow_link(who, leader).or_else(|| self.slow_answers(leader));
         from_the_start.filter(is_larger).or(fault.map(Reason::from))
@@ -290,11 +293,6 @@ impl<'a> Why<'a> {
     pub(super) fn faults_in(&self, chain: &[(FactId, Fact)]) -> Vec<Reason> {
         let faults = chain.iter().filter_map(|(id, _)| self.faults.told_by(*id));
         faults.map(Reason::from).collect()
-    }
-
-    pub(super) fn process(&self, broker: NodeId, time: Time) -> Option<Process> {
-        let mut states = self.run.history().broker(broker)?.states.iter().rev();
-        states.find(|(at, ..)| *at <= time).map(|(_, process, _)| *process)
     }
 
     /// `min.insync.replicas` of a partition, as its leader applied it.

@@ -211,7 +211,7 @@ impl Why<'_> {
         self.as_reasons(outage, phases)
     }
 
-    fn as_reasons(&self, outage: Outage, phases: Vec<Phase>) -> Vec<Reason> {
+    pub(crate) fn as_reasons(&self, outage: Outage, phases: Vec<Phase>) -> Vec<Reason> {
         let mut reasons = Vec::new();
         for told in self.told(outage, phases) {
             let Phase { from, seen, ref chain, ref ending, .. } = told.phase;

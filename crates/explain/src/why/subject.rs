@@ -178,6 +178,12 @@ impl What {
         self.harm()?.group
     }
 
+    /// Whether it is an election or a change of an ISR.
+    pub(crate) fn is_change(&self) -> bool {
+        matches!(self, What::Elected { .. } | What::LeaderLost { .. } | What::Reassigned { .. })
+            || self.new_isr().is_some()
+    }
+
     /// The ISR afterwards, if that changed.
     pub(crate) fn new_isr(&self) -> Option<&[NodeId]> {
         match self {

@@ -2,7 +2,7 @@
 
 use highwater_explain::Diagnosed;
 use highwater_explain::message::Sentences;
-use highwater_explain::message::story::{Further, Step, StoryWriter};
+use highwater_explain::message::story::{Client, Further, Step, StoryWriter};
 use serde::Serialize;
 
 /// What happened and why, in a few lines for people to read.
@@ -15,17 +15,30 @@ pub(super) struct StoryReport {
     reason: String,
     /// The name of that setting, or `null`.
     setting: Option<&'static str>,
-    /// In order of time: at most six, unless each is a tenth of the harm.
+    /// Every harm of each client: `name`, and what it `saw`. Empty if the headline says it all.
+    clients: Vec<StoryClientReport>,
+    /// The rows of the worst harm, in order of time: at most six.
     steps: Vec<StoryStepReport>,
     /// Each further harm with its reason, the worst first.
     further: Vec<String>,
-    /// How much of the harm is chance, and which other faults would have done it.
+    /// The sum of the other rows, how much of the harm is chance, and which other faults would have
+    /// done it.
     notes: Vec<String>,
-    /// How many events the steps had no room for.
+    /// How many rows the steps had no room for.
     left_out: usize,
 }
 
-/// An obstacle with everyone whom it held up, or a step that decided.
+/// A client, or several that saw the same.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+struct StoryClientReport {
+    /// Its name in words.
+    name: String,
+    /// Its harms in words, the worst first.
+    saw: String,
+}
+
+/// A row: one phase of a wait, or one stage in the life of some records.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 struct StoryStepReport {
@@ -40,16 +53,20 @@ struct StoryStepReport {
 impl StoryReport {
     pub(super) fn new(diagnosed: &Diagnosed, sentences: &Sentences) -> StoryReport {
         let story = StoryWriter::new(diagnosed, sentences).story();
-        let step =
-            |Step { when, text, .. }| StoryStepReport { from_us: when.0.0, to_us: when.1.0, text };
+        let step = |step: &Step| {
+            let (from, to) = step.when();
+            StoryStepReport { from_us: from.0, to_us: to.0, text: step.line() }
+        };
+        let client = |Client { name, saw }| StoryClientReport { name, saw };
         StoryReport {
             headline: story.headline,
             reason: story.reason,
             setting: story.setting,
-            steps: story.steps.into_iter().map(step).collect(),
+            clients: story.clients.into_iter().map(client).collect(),
+            steps: story.table.steps.iter().map(step).collect(),
             further: story.further.iter().map(Further::line).collect(),
-            notes: story.notes,
-            left_out: story.left_out,
+            notes: story.table.rest.into_iter().chain(story.notes).collect(),
+            left_out: story.table.left_out,
         }
     }
 }

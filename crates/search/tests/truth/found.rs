@@ -54,7 +54,7 @@ fn what_was_false_once_is_true() {
         let (case, mut claims) = (Case::new(scripts::script(seed - 1) + TIMING), Claims::default());
         main_properties(&case, &mut claims);
         let verdict = case.verdict();
-        let steps = verdict.story().steps.iter().map(|step| step.text.clone()).collect();
+        let steps = verdict.story().table.steps.iter().map(|step| step.line()).collect();
         let verdict = [verdict.lines(), steps].concat().join(" ");
         claims.check("words", verdict.contains(words), &(&verdict, &case.script));
         wrong.extend(claims.wrong.iter().map(|claim| format!("{seed}, {what}: {claim:?}\n")));

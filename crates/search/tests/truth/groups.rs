@@ -79,10 +79,9 @@ fn statements(case: &Case, claims: &mut Claims) {
     reasons::statements(case, claims);
     claims.check("whole verdict", is_whole(&verdict.lines()), &verdict.lines());
     for subject in verdict.why().subjects() {
-        let group = verdict.why().group(subject);
-        let lines = sentences.diagnosed(verdict.diagnosed, &group);
+        let lines = verdict.writer().of_subject(subject).sentences(&sentences);
         claims.check("whole sentences", is_whole(&lines), &lines);
-        let fits = explains_skip(&verdict, subject, &group.explanation.reasons);
+        let fits = explains_skip(&verdict, subject, &verdict.why().explain(subject).reasons);
         claims.check("cause of a skip", fits.unwrap_or(true), &lines);
     }
 }

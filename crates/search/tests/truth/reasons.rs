@@ -4,8 +4,10 @@ mod evidence;
 
 use super::{Case, Claims, for_generated, for_scripts};
 use highwater_explain::message::Sentences;
+use highwater_explain::message::story::StoryWriter;
+use highwater_explain::why::references;
 use highwater_explain::why::{
-    Because, Eligibility, Fault, FaultKind, Gist, Point, Reason, Subject, Unclean, Value, What,
+    Because, Eligibility, Fault, FaultKind, Reason, Subject, Unclean, Value, What,
 };
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Acks, ChangeCause, Event, Micros, NodeId, Time};
@@ -58,10 +60,9 @@ impl Witness<'_> {
         known.replica(node)?.log_end_offset.at(time)
     }
 
-    /// A gist leaves out a fault's end that came later, so `is_whole` says whether to check it.
-    fn fault(&self, fault: &Fault, is_whole: bool) -> bool {
+    fn fault(&self, fault: &Fault) -> bool {
         let timed = &self.run.schedule().actions[fault.action as usize];
-        let until = fault.until.or((!is_whole).then_some(fault.time + Micros(1)));
+        let until = fault.until;
         let all = |node, is_so: Process| {
             self.during(fault.time, until).all(|at| self.process(node, at) == is_so)
         };
@@ -154,7 +155,7 @@ impl Witness<'_> {
         let is_small =
             |isr: &[NodeId]| matches!(setting, Some(Value::Number(it)) if (isr.len() as u64) < it);
         Some(match &reason.because {
-            Fault(fault) | Recovered(fault) => self.fault(fault, true),
+            Fault(fault) | Recovered(fault) => self.fault(fault),
             Candidates { replicas, chosen, .. } => self.candidates(replicas, *chosen, at),
             LastMemberStays { broker } => {
                 let own =
@@ -236,23 +237,6 @@ impl Witness<'_> {
             _ => self.has_evidence(&reason.because, at)?,
         })
     }
-
-    fn point(&self, gist: &Gist, reasons: &[Reason]) -> Option<bool> {
-        use Point::*;
-        let first = gist.faults.first().map(|fault| fault.time);
-        Some(match &gist.point {
-            LedWithout { leader, time, .. } => self.was(*time, |then| then.leader == Some(*leader)),
-            NobodyInSync { others } => {
-                let at = self.subject.time;
-                others.iter().all(|it| self.process(*it, at) == Process::Running)
-            }
-            NoController { down, of } if !down.is_empty() => {
-                self.lacks_controller(down, *of, gist.faults.last().map(|it| it.time).or(first)?)
-            }
-            Reason(reason) => self.reason(reason)?,
-            point => self.follows_from(point, reasons)?,
-        })
-    }
 }
 
 pub(crate) fn statements(case: &Case, claims: &mut Claims) {
@@ -268,16 +252,6 @@ pub(crate) fn statements(case: &Case, claims: &mut Claims) {
                 _ => reason.because.name(),
             };
             claims.check(name, is_true, &(subject, reason));
-        }
-        let gist = &explanation.gist;
-        for gist in gist.earlier.as_deref().into_iter().chain([gist]).chain(gist.later.as_deref()) {
-            claims.check(
-                "gist",
-                witness.point(gist, &explanation.reasons) == Some(true),
-                &(subject, gist),
-            );
-            let faults = gist.faults.iter().all(|fault| witness.fault(fault, false));
-            claims.check("fault of a gist", faults, &(subject, gist));
         }
         if let What::StoppedItself { broker } = subject.what {
             let is_stop = |it: &&TimedAction| it.action == Action::Stop(broker);
@@ -304,6 +278,7 @@ fn reasons_are_true_of_the_history() {
 fn each_release_is_explained_by_its_own_mechanism() {
     for_scripts(3, |case, claims| {
         let (why, sentences) = (case.diagnosed().why(), Sentences::new(&case.run, Lang::En));
+        let writer = StoryWriter::new(case.diagnosed(), &sentences);
         let features = case.plan.schedule.features;
         let missing = keys::all().filter(|key| !case.plan.generation.has(key));
         let mut foreign: Vec<&str> = missing.map(|key| key.name).collect();
@@ -314,9 +289,12 @@ fn each_release_is_explained_by_its_own_mechanism() {
         );
         foreign.extend((!features.alter_partition).then_some("refused the ISR"));
         for subject in why.subjects() {
-            let group = why.group(subject);
-            let mut text = sentences.diagnosed(case.diagnosed(), &group).join(" ");
-            text.extend(group.explanation.references().iter().map(|reference| reference.title()));
+            let mut text = writer.of_subject(subject).sentences(&sentences).join(" ");
+            text.extend(
+                references(&why.explain(subject).reasons, &features)
+                    .iter()
+                    .map(|reference| reference.title()),
+            );
             let found = foreign.iter().find(|word| text.contains(**word));
             claims.check(found.unwrap_or(&"mechanism"), found.is_none(), &text);
         }

@@ -5,9 +5,9 @@ use highwater_explain::Verdict;
 use highwater_explain::causes::Kind;
 use highwater_explain::counterfactual::{AdviceWriter, Advisor, Change, Measure, Work};
 use highwater_explain::diagnosis::{RootCause, Rule, WaitCause};
-use highwater_explain::message::story::{Step, sentences_of};
+use highwater_explain::message::story::Step;
 use highwater_explain::why::StageKind;
-use highwater_protocol::{Acks, Micros, NodeId, Time};
+use highwater_protocol::{Acks, NodeId};
 use highwater_scenario::{Lang, presets};
 use highwater_sim::waits::WaitKind;
 use highwater_sim::{Action, Schedule};
@@ -33,7 +33,8 @@ fn lines(case: &Case, verdict: &Verdict) -> Vec<String> {
     let (story, schedule) = (verdict.story(), case.run.schedule());
     let writer = AdviceWriter { schedule, history: case.run.history(), lang: Lang::En };
     let mut all = verdict.in_short();
-    all.extend(story.steps.iter().map(|step| step.text.clone()));
+    all.extend(story.clients.iter().map(|client| client.line(Lang::En)));
+    all.extend(story.table.steps.iter().map(Step::line).chain(story.table.rest.clone()));
     all.extend(verdict.ending());
     all.extend(advised(case).summary(&writer).into_iter().take(1));
     all
@@ -47,18 +48,18 @@ fn words(lines: &[String]) -> usize {
 fn measured(script: &str) -> (usize, Option<String>) {
     let case = Case::new(script.to_owned());
     let verdict = case.verdict();
-    let (all, steps) = (lines(&case, &verdict), &verdict.story().steps);
+    let (all, steps) = (lines(&case, &verdict), &verdict.story().table.steps);
     let times: Vec<String> = steps.iter().map(Step::time).collect();
     let length = words(&all) + words(&times) + FOOTER_WORDS;
-    let sentences: Vec<&str> = all.iter().flat_map(|line| sentences_of(line)).collect();
+    let rows = Vec::from_iter(steps.iter().map(|step| (step.time(), step.line())));
     let has_own_time = |step: &Step| step.text.contains(&format!(" at {}", step.time()));
     let rules = [
         ("two long lines", words(&all[..2]) > 65),
         ("too long", length > 300),
         ("too many steps", steps.len() > 6),
-        ("out of order", !steps.is_sorted_by_key(|step| step.when.0)),
+        ("out of order", !steps.is_sorted_by_key(|step| step.when().0.0 / 1_000_000)),
         ("a step repeats its time", steps.iter().any(has_own_time)),
-        ("said twice", (0..sentences.len()).any(|it| sentences[..it].contains(&sentences[it]))),
+        ("said twice", (0..rows.len()).any(|it| rows[..it].contains(&rows[it]))),
     ];
     let broken = rules.into_iter().find(|(_, is_broken)| *is_broken);
     let told =
@@ -86,46 +87,6 @@ fn answers_are_short_and_say_nothing_twice() {
         eprintln!("all, examples, random: {medians:?}; at most {:?}", lengths.iter().max());
     }
     assert!(medians[0] <= 170 && medians[1] <= 120, "{medians:?}");
-}
-
-/// The brokers that a text says something of: 2 for `Broker 2 crashed`.
-fn brokers<'a>(text: &'a str, verb: &'a str) -> impl Iterator<Item = NodeId> + 'a {
-    let named = sentences_of(text).filter_map(|own| own.strip_prefix("Broker ")?.split_once(' '));
-    let has_it =
-        move |rest: &str| rest.starts_with(verb) || rest.contains(&format!(", and {verb}"));
-    named.filter(move |(_, rest)| has_it(rest)).filter_map(|(id, _)| id.parse().ok().map(NodeId))
-}
-
-fn steps(case: &Case, verdict: &Verdict, claims: &mut Claims) {
-    let (history, actions) = (case.run.history(), &case.run.schedule().actions);
-    for Step { when: (from, to), text, .. } in &verdict.story().steps {
-        // Changes of several partitions within a second are told as one.
-        let is_then = |time: Time| *from <= time && time <= *to + Micros::from_secs(1);
-        let mut changes = Vec::new();
-        for own in &history.partitions {
-            let pairs = own.changes.windows(2).filter(|pair| is_then(pair[1].0));
-            changes.extend(pairs.map(|pair| [&pair[0].2.registration, &pair[1].2.registration]));
-        }
-        let shown = (from, to, text);
-        for node in brokers(text, "crashed") {
-            let is_true =
-                actions.iter().any(|it| is_then(it.at) && it.action == Action::Crash(node));
-            claims.check("a crash", is_true, &shown);
-        }
-        for node in brokers(text, "became leader").chain(brokers(text, "took over")) {
-            claims.check("a leader", changes.iter().any(|it| it[1].leader == Some(node)), &shown);
-        }
-        for (verb, has, lacks) in
-            [("left the ISR", 0, 1), ("joined the ISR", 1, 0), ("rejoined the ISR", 1, 0)]
-        {
-            for node in brokers(text, verb) {
-                let mut all = changes.iter();
-                let is_true =
-                    all.any(|it| it[has].isr.contains(&node) && !it[lacks].isr.contains(&node));
-                claims.check("an ISR", is_true, &shown);
-            }
-        }
-    }
 }
 
 /// What a rule says beyond its phases and stages, which have checks of their own.
@@ -172,20 +133,13 @@ fn only_holder(reason: &str) -> Option<NodeId> {
 fn statements(case: &Case, claims: &mut Claims) {
     let verdict = case.verdict();
     let (story, writer) = (verdict.story(), verdict.writer());
-    steps(case, &verdict, claims);
-    for cause in writer.diagnosis().harms.iter().flat_map(|harm| &harm.causes) {
+
+    for cause in case.diagnosed().diagnosis.harms.iter().flat_map(|harm| &harm.causes) {
         claims.check("a rule", holds(case, cause), &(cause.kind, cause.rule, &story.reason));
     }
-    for cause in writer.diagnosis().harms.iter().flat_map(|harm| &harm.causes) {
-        let first = writer.diagnosis().causes(cause.kind).first() == Some(cause);
+    for cause in case.diagnosed().diagnosis.harms.iter().flat_map(|harm| &harm.causes) {
+        let first = case.diagnosed().diagnosis.causes(cause.kind).first() == Some(cause);
         let reason = cause.kind.filter(|_| first).and_then(|kind| writer.reason_for(kind));
-        if let Some(WaitCause { phase, .. }) = &cause.wait
-            && reason.as_ref().is_some_and(|text| text.contains("has only one replica"))
-        {
-            let own = case.run.history().partition(phase.partition()).unwrap();
-            let (.., change) = own.changes_until(phase.phase.seen).last().unwrap();
-            claims.check("one replica", change.registration.replicas.len() == 1, &story.reason);
-        }
         if let Some(holder) = reason.as_deref().and_then(only_holder) {
             let mut stages = cause.evidence.stages.iter();
             let is_alone = stages.all(|it| it.kind != StageKind::Copied || it.node == holder);
@@ -207,8 +161,7 @@ fn statements(case: &Case, claims: &mut Claims) {
     }
 }
 
-/// A story only selects from the diagnosis's harms, causes, phases and stages. It says how much it
-/// leaves out.
+/// `rows.rs` checks its rows.
 #[test]
 fn every_statement_of_a_story_holds() {
     for_generated(script, 2, statements);

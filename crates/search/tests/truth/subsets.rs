@@ -6,6 +6,7 @@
 use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::Verdict;
 use highwater_explain::causes::{Cause, Kind};
+use highwater_explain::diagnosis::rows::Claim;
 use highwater_protocol::{Event, Time};
 use highwater_sim::ledger::harms::{self, GroupHealth};
 use highwater_sim::ledger::{Answer, DELAY, Outages, RecordRun, TransactionFate, total};
@@ -136,30 +137,23 @@ fn causes(case: &Case, claims: &mut Claims) {
     }
 }
 
-/// The story of the worst harm tells each of its faults, or counts it as left out. A bystander
-/// that it tells is at the root of a wait, or is named as one.
+/// The rows of a harm to records have each of its faults, and no other.
 fn words(verdict: &Verdict, cause: &Cause, faults: &[Fault], claims: &mut Claims) {
-    let (story, causes) = (verdict.story(), &verdict.diagnosed.causes);
-    let actions = &verdict.why().run().schedule().actions;
-    let has =
-        |all: &[u32], fault: &Fault| all.iter().any(|it| actions[*it as usize].at == fault.at);
-    let lines = causes.lines(&cause.faults());
-    let is_of_worst = story.kind == Some(cause.kind);
-    for fault in faults.iter().filter(|fault| is_of_worst && lines.contains(&fault.line)) {
-        let is_counted = has(&story.untold, fault) && story.left_out > 0;
-        claims.check(
-            "a cause is told",
-            has(&story.told, fault) || is_counted,
-            &(fault.line, story),
-        );
+    if cause.kind.is_wait() {
+        return;
     }
-    let writer = verdict.writer();
-    let roots = writer.diagnosis().obstacles.iter().flat_map(|own| own.faults());
-    let roots: Vec<u32> = roots.map(|fault| fault.action).collect();
-    let idle = causes.lines(&causes.found.bystanders);
-    for fault in faults.iter().filter(|it| idle.contains(&it.line) && has(&story.told, it)) {
-        let is_named = writer.bystanders(story).is_some() || fault.is_request;
-        claims.check("a bystander is named", has(&roots, fault) || is_named, &(fault.line, story));
+    let actions = &verdict.why().run().schedule().actions;
+    let rows = verdict.diagnosed.diagnosis.rows(Some(cause.kind));
+    let lines = verdict.diagnosed.causes.lines(&cause.faults());
+    let blamed = Vec::from_iter(faults.iter().filter(|fault| lines.contains(&fault.line)));
+    for fault in &blamed {
+        let is_told = rows.iter().any(|row| row.times.iter().any(|when| when.0 == fault.at));
+        claims.check("a cause is told", is_told, &(fault.line, rows));
+    }
+    for row in rows {
+        let Claim::Faults(told) = &row.claim else { continue };
+        let is_later = |fault: &&Fault| fault.at <= actions[told[0].action as usize].at;
+        claims.check("only causes are told", blamed.iter().any(is_later), row);
     }
 }
 

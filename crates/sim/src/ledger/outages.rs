@@ -32,7 +32,7 @@ impl Outages {
     }
 
     /// Whether these outages of one partition say more than those of all partitions together.
-    pub(crate) fn exceed_whole(&self, times: &[Interval]) -> bool {
+    pub fn exceed_whole(&self, times: &[Interval]) -> bool {
         self.whole.is_empty() || total(times) > total(&self.whole) + DELAY
     }
 

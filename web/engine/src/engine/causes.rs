@@ -71,10 +71,8 @@ impl Done {
             };
             LineRole { line, name: name.to_owned(), label: label.to_owned() }
         };
-        let Some((diagnosed, story)) = self.diagnosed().zip(self.answer(lang)) else {
-            return Vec::new();
-        };
-        let roles = StoryWriter::new(diagnosed, &self.sentences(lang)).roles(story);
+        let Some(diagnosed) = self.diagnosed() else { return Vec::new() };
+        let roles = StoryWriter::new(diagnosed, &self.sentences(lang)).roles();
         roles.into_iter().map(marked).collect()
     }
 }

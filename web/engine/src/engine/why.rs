@@ -290,7 +290,7 @@ impl Done {
         let place = *own.get(place)?;
         let explanation = self.explanation(place);
         let (time, subject) = (explanation.seen_from(), &explanation.subject);
-        let faults = explanation.gist.blamed().map(|fault| fault.time);
+        let faults = explanation.faults().map(|fault| fault.time);
         let recent = faults.filter(|fault| fault.0 + LEAD_MAX >= time.0);
         let stretch = (recent.fold(subject.time, Time::min), subject.interval().1.max(time));
         Some(Moment { asked: Asked::Place(place), time, stretch })

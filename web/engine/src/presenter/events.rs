@@ -2,12 +2,12 @@
 
 use super::Snapshot;
 use crate::filter::{Listing, filter_of};
-use crate::view::{Asked, EventRow, Events, Present, View, Why};
+use crate::view::{Asked, EventRow, Events, Evidence, Present, View, Why};
 use highwater_chart::is_recovery;
 use highwater_explain::message::errors::meaning;
-use highwater_explain::message::story::Story;
-use highwater_explain::why::{Reason, Subject};
-use highwater_protocol::Event;
+use highwater_explain::message::story::StoryWriter;
+use highwater_explain::why::{Reason, Subject, in_order, references};
+use highwater_protocol::{Event, Time};
 use highwater_sim::{TraceEvent, WorldEvent};
 use std::rc::Rc;
 
@@ -73,16 +73,30 @@ impl Snapshot<'_> {
         let (explanation, sentences) = (shown.explanation, self.done.sentences(self.lang));
         let subject = &explanation.subject;
         let way = |(asked, subject): (Asked, &Subject)| (subject.time, asked);
-        // A reason with a fact of its own links to it.
-        let line = |reasons: &Vec<&Reason>| {
-            let place = reasons.first().and_then(|reason| reason.time.zip(reason.fact));
-            let place = place.filter(|(time, _)| *time != subject.time);
-            let way = place.map(|(time, fact)| (time, Asked::Fact(fact)));
-            (sentences.together(reasons), way)
+        let evidence = |reasons: &[Reason], end: Time| -> Evidence {
+            // A reason with a fact of its own links to it.
+            let line = |similar: Vec<&Reason>| {
+                let place = similar[0].time.zip(similar[0].fact);
+                let place = place.filter(|(time, _)| *time != subject.time);
+                (sentences.together(&similar), place.map(|(time, fact)| (time, Asked::Fact(fact))))
+            };
+            in_order(reasons, end).into_iter().map(line).collect()
         };
-        let sources = explanation.references().into_iter();
-        let is_its = |own: &&Story| own.kind.is_some_and(|kind| subject.harms().contains(&kind));
-        let story = self.done.answer(self.lang).filter(is_its);
+        let writer = self.done.diagnosed().map(|it| StoryWriter::new(it, &sentences));
+        let section = writer.as_ref().map(|writer| writer.of_subject(subject));
+        let steps = section.filter(|it| !it.heading.is_empty()).map(|section| {
+            let (rows, reasons): (Vec<_>, Vec<_>) = section.rows.into_iter().unzip();
+            let mut steps = self.steps(&rows, Vec::new());
+            for ((step, row), reasons) in steps.steps.iter_mut().zip(&rows).zip(&reasons) {
+                step.evidence = evidence(reasons, row.when().1);
+            }
+            steps
+        });
+        // The reason above has said these already, unless they lead somewhere.
+        let nearest = explanation.nearest().concat();
+        let mut others = explanation.reasons.clone();
+        others.retain(|it| steps.is_none() && (it.fact.is_some() || !nearest.contains(&it)));
+        let sources = references(&explanation.reasons, &explanation.features).into_iter();
         View::Why(Why {
             time: subject.time,
             later: subject.time > self.time,
@@ -90,14 +104,14 @@ impl Snapshot<'_> {
             before: shown.before.map(way),
             after: shown.after.map(way),
             subject: sentences.subject(subject),
-            gist: match self.done.diagnosed() {
-                Some(diagnosed) => sentences.main_reason(diagnosed, explanation),
-                None if subject.harms().is_empty() => sentences.gist(explanation),
+            reason: match &writer {
+                Some(writer) => writer.main_reason(explanation),
+                None if subject.harms().is_empty() => sentences.nearest(explanation),
                 None => highwater_words::texts(self.lang).cause.pending.to_owned(),
             },
-            steps: story.map(|story| self.steps(story)),
+            steps,
             error: subject.what.error().map(|error| meaning(error, self.lang).into()),
-            story: explanation.story().iter().map(line).collect(),
+            evidence: evidence(&others, subject.time),
             sources: sources.map(|page| (page.url(), page.title())).collect(),
         })
     }

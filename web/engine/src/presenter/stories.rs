@@ -1,7 +1,8 @@
-//! The story of a run as a list of steps.
+//! The answer below the script: what each client saw, and the rows of each harm.
 
 use crate::engine::settings_in;
-use highwater_explain::message::story::{Step, Story};
+use highwater_explain::message::harms;
+use highwater_explain::message::story::{Step, StoryWriter, Table};
 use highwater_protocol::Time;
 
 use super::Snapshot;
@@ -10,28 +11,49 @@ use crate::text::figures::rough_duration;
 use crate::view::{Narration, Next, Steps, StoryStep, View};
 
 /// For each step, whether it goes on at a time, or else is the last that has happened.
-pub(super) fn current(story: &Story, time: Time) -> impl Iterator<Item = bool> {
-    let latest = story.steps.iter().map(|step| step.when.0).filter(|start| *start <= time).max();
-    story.steps.iter().map(move |Step { when: (from, to), waits, .. }| {
-        // Between the waits that one step tells, nobody waited.
-        let is_between = waits.windows(2).any(|pair| (pair[0].1..pair[1].0).contains(&time));
-        (*from..*to).contains(&time) && !is_between || from == to && Some(*from) == latest
+pub(super) fn current(steps: &[Step], time: Time) -> impl Iterator<Item = bool> {
+    let latest = steps.iter().map(|step| step.when().0).filter(|start| *start <= time).max();
+    steps.iter().map(move |step| {
+        let mut times = step.times.iter();
+        times.any(|&(from, to)| (from..to).contains(&time) || from == to && Some(from) == latest)
     })
 }
 
+fn drawn(step: &Step) -> StoryStep {
+    StoryStep {
+        time: step.instant(),
+        number: step.number,
+        label: step.time(),
+        text: step.text.clone(),
+        ending: step.ending.clone(),
+        evidence: Vec::new(),
+        is_now: false,
+    }
+}
+
 impl Snapshot<'_> {
-    pub(super) fn steps(&self, story: &Story) -> Steps {
-        let step = |(step, is_now): (&Step, bool)| StoryStep {
-            time: step.instant(),
-            numbers: step.numbers.clone(),
-            label: step.time(),
-            text: step.text.clone(),
-            is_now,
+    pub(super) fn steps(&self, steps: &[Step], notes: Vec<String>) -> Steps {
+        let texts = steps.iter().flat_map(|step| [&step.text, &step.ending]).chain(&notes);
+        let settings = self.settings_in(texts.map(String::as_str));
+        Steps { settings, steps: steps.iter().map(drawn).collect(), notes }
+    }
+
+    /// The rows of each further harm, and then the elections.
+    fn folds(&self) -> Option<Vec<(String, Steps)>> {
+        let (t, story) = (highwater_words::row(self.lang), self.done.answer(self.lang)?);
+        let sentences = self.done.sentences(self.lang);
+        let changes = story.kind.map(|_| self.done.diagnosed()).flatten();
+        let changes = changes.map(|it| StoryWriter::new(it, &sentences).changes());
+        let fold = |heading: String, table: &Table, note: Option<String>| {
+            let notes = table.rest.clone().into_iter().chain(note).collect();
+            (!table.steps.is_empty()).then(|| (heading, self.steps(&table.steps, notes)))
         };
-        let steps = story.steps.iter().zip(current(story, self.time)).map(step).collect();
-        let notes = story.ending(self.lang);
-        let texts = story.steps.iter().map(|step| &step.text).chain(&notes);
-        Steps { settings: self.settings_in(texts.map(String::as_str)), steps, notes }
+        let further = story.further.iter().filter_map(|further| {
+            // The reason of a wait is one of its rows.
+            let reason = further.reason.clone().filter(|_| !further.kind.is_wait());
+            fold(t.why(harms::name(further.kind, self.lang)), &further.table, reason)
+        });
+        Some(further.chain(changes.and_then(|it| fold(t.changes.to_owned(), &it, None))).collect())
     }
 
     /// Those that the reader may change.
@@ -49,8 +71,8 @@ impl State {
             let closing = slowed.map(|words| ("slowed".into(), words));
             return View::Story(Narration {
                 suggestions: self.suggestions(),
-                story: None,
                 closing,
+                ..Narration::default()
             });
         }
         let Some(story) = done.answer(now.lang) else { return View::Nothing };
@@ -62,9 +84,16 @@ impl State {
         };
         let advice =
             |id: &'static str| Some((id.into(), done.first_advice(&*self.advised()?, now.lang)?));
+        let Table { steps, rest, .. } = &story.table;
+        let mut rows = now.steps(steps, rest.iter().chain(&story.notes).cloned().collect());
+        for (row, is_now) in rows.steps.iter_mut().zip(current(steps, now.time)) {
+            row.is_now = is_now;
+        }
         View::Story(Narration {
             suggestions: Vec::new(),
-            story: (!story.steps.is_empty() || done.has_harms()).then(|| now.steps(story)),
+            clients: story.clients.iter().map(|it| [it.name.clone(), it.saw.clone()]).collect(),
+            story: (!steps.is_empty() || done.has_harms()).then_some(rows),
+            folds: now.folds().unwrap_or_default(),
             closing: id.and_then(advice),
         })
     }

@@ -563,7 +563,7 @@ fn shown(page: &Page) -> Shown {
         ("verdict", Query::Verdict, "sentence next edited observed"),
         ("stage", Query::Stage(0), "leader isr"),
         ("lesson", Query::Lesson, "step title bets goals asks_about_other finished next"),
-        ("why", state.asked().map_or(Query::Nothing, |_| Query::Why), "subject gist"),
+        ("why", state.asked().map_or(Query::Nothing, |_| Query::Why), "subject reason"),
     ];
     for (name, query, fields) in views {
         let mut view = answer(state, &query);

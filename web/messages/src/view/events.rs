@@ -75,22 +75,25 @@ pub struct Why {
     pub before: Option<WhyTarget>,
     pub after: Option<WhyTarget>,
     pub subject: String,
-    pub gist: String,
-    /// How the worst harm came about, if the subject is a part of it.
+    pub reason: String,
+    /// The rows of a harm or a wait, each with its evidence.
     pub steps: Option<Steps>,
     /// What the error of the subject means.
     pub error: Option<AttrValue>,
-    /// The reasons in order of time.
-    pub story: Vec<(String, Option<WhyTarget>)>,
+    /// The evidence for any other event.
+    pub evidence: Evidence,
     /// Further reading: addresses and titles.
     pub sources: Vec<(String, String)>,
 }
 
-/// The story of a run.
+/// Reasons in order of time. One with a fact of its own leads there.
+pub type Evidence = Vec<(String, Option<WhyTarget>)>;
+
+/// Rows of an answer.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Steps {
     pub steps: Vec<StoryStep>,
-    /// Further harms, how much is chance, and how much is left out.
+    /// The sum of the other rows, and how much is chance.
     pub notes: Vec<String>,
     /// The settings in all of this that the reader can change.
     pub settings: Vec<String>,
@@ -111,9 +114,12 @@ pub struct StoryStep {
     pub time: Time,
     /// `10–18 s`
     pub label: String,
-    /// Those of its phases in the charts.
-    pub numbers: Vec<usize>,
+    /// That of its phases in the charts.
+    pub number: Option<usize>,
     pub text: String,
+    /// How often it happened, and what ended it. It can be empty.
+    pub ending: String,
+    pub evidence: Evidence,
     /// Whether the clock is at this step.
     pub is_now: bool,
 }

@@ -152,7 +152,11 @@ pub fn short_setting(words: &str) -> Option<&str> {
 pub struct Narration {
     /// Before anything has failed: what the reader could try.
     pub suggestions: Vec<super::Entry>,
+    /// Each client, and what it saw.
+    pub clients: Vec<[String; 2]>,
     pub story: Option<super::Steps>,
+    /// The rows of the other harms, and the elections, each under its heading.
+    pub folds: Vec<(String, super::Steps)>,
     /// What follows either, with its name for tests.
     pub closing: Option<(AttrValue, String)>,
 }

@@ -54,19 +54,14 @@ fn phases(subject: &Subject, waiter: Option<Waiter>, span: Interval) -> Vec<Phas
         (Some(it.outage.waiter), it.outage.partition, it.outage.when)
             == (waiter, subject.id(), span)
     });
-    let mut phases = Vec::new();
-    for phase in own {
-        // Two harms can have the same outage.
-        if phases.iter().any(|known: &Phase| overlap(known.span, phase.when)) {
-            continue;
-        }
+    let drawn = own.map(|phase| {
         let claim = |holdup| {
             subject.claim(phase.when, OfHarm::Phase { waiter: phase.outage.waiter, holdup })
         };
         let reason = phase.holdup.clone().map(claim).unwrap_or_default();
-        phases.push(Phase { span: phase.when, number: phase.number, reason });
-    }
-    phases
+        Phase { span: phase.when, number: phase.number, reason }
+    });
+    drawn.collect()
 }
 
 /// Outages of writes, and then those of reads at other times.

@@ -188,13 +188,6 @@ fn is_held_up(case: Case, waiter: Waiter, holdup: &Holdup) -> bool {
     let names = |id| chain().iter().any(|wait| wait.node == id || wait.peers.contains(&id));
     match holdup {
         Holdup::NoLeader => !case.has_working_leader(),
-        Holdup::LeaderCutOff => case.leader().is_some_and(|id| {
-            let keeper = case.probe(|probe| probe.session_keeper());
-            case.serves(id) && keeper.is_some_and(|keeper| case.is_cut(id, keeper))
-        }),
-        Holdup::Sessions(ids) => {
-            has(&[BrokerSession, NewBrokerSession]) && ids.iter().any(|id| names(*id))
-        }
         Holdup::Brokers(ids) => ids.iter().any(|id| names(*id)),
         Holdup::Destination(id) => chain().first().is_some_and(|wait| wait.peers.contains(id)),
         Holdup::CutLink => has(&[Cut, RequestsCut, ResponsesCut]),

@@ -119,7 +119,7 @@ fn phases_have_the_numbers_of_the_storys_steps() {
     for script in [THREE_PHASES, CUT_OFF_LEADER, TWO_DOWN] {
         let run = run(script);
         let verdict = highwater_explain::Verdict::new(run.diagnosed(), Lang::En);
-        let numbers = verdict.story().steps.iter().flat_map(|step| &step.numbers);
+        let numbers = verdict.story().table.steps.iter().flat_map(|step| &step.number);
         let numbers = Vec::from_iter(numbers.map(usize::to_string));
         assert!(numbers.len() > 1 && numbers[0] == "1" && numbers.is_sorted(), "{numbers:?}");
         for size in [LAPTOP, PHONE] {

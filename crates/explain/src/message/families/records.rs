@@ -6,12 +6,12 @@ use highwater_protocol::{Acks, NodeId, order};
 use highwater_sim::ledger::harms::Kind;
 use highwater_words::count;
 
-use super::{Entry, Words};
-use crate::diagnosis::{RootCause, Rule};
+use super::Words;
+use crate::diagnosis::{Loss, RootCause, Rule, Sequel};
 use crate::figures::list;
 use crate::message::story::StoryWriter;
 use crate::message::why::value;
-use crate::why::{Because, Bug, FaultKind, InGroup, InTransaction, Reason, Source, StageKind};
+use crate::why::{Because, Bug, InGroup, InTransaction, Reason, Source, StageKind};
 use crate::why::{Unclean, What};
 
 /// For the choice between "it" and "them".
@@ -35,16 +35,14 @@ fn acks(writer: &StoryWriter, cause: &RootCause) -> (String, String) {
 }
 
 /// The reason of records at risk, whichever rule they have.
-pub(crate) fn at_risk(writer: &StoryWriter, cause: &RootCause) -> Words {
+pub(super) fn at_risk(writer: &StoryWriter, cause: &RootCause) -> Words {
     let risk = cause.evidence.reasons.iter().find(|it| matches!(it.because, Because::DependsOn(_)));
     let (acks, many) = acks(writer, cause);
     let weak = (!acks.is_empty()).then(|| writer.closed(writer.reasons().no_wait(&acks, &many)));
     Some([writer.sentences.reason(risk?)].into_iter().chain(weak).collect())
 }
 
-pub(super) const UNCLEAN_ELECTION: Entry = Entry { of_records: unclean, ..Entry::PLAIN };
-
-fn unclean(writer: &StoryWriter, cause: &RootCause) -> Words {
+pub(super) fn unclean(writer: &StoryWriter, cause: &RootCause) -> Words {
     let t = writer.reasons();
     let names = writer.names();
     let evidence = &cause.evidence;
@@ -85,10 +83,7 @@ fn unclean(writer: &StoryWriter, cause: &RootCause) -> Words {
     Some([first].into_iter().chain(bare.or(passed).or(longer)).collect())
 }
 
-pub(super) const KNOWN_BUG: Entry =
-    Entry { of_records: |writer, cause| Some(vec![bug(writer, cause)?]), ..Entry::PLAIN };
-
-fn bug(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
+pub(super) fn bug(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     use Because::*;
     let t = writer.reasons();
     let node = |node: &NodeId| writer.names().node(*node);
@@ -139,107 +134,56 @@ fn bug(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     })
 }
 
-pub(super) const LOST_COPIES: Entry = Entry { of_records: lost_copies, ..Entry::PLAIN };
-
-pub(super) fn lost_copies(writer: &StoryWriter, cause: &RootCause) -> Words {
-    let t = writer.reasons();
-    let evidence = &cause.evidence;
-    let records = &records(writer, cause);
-    let stage = cause.stage.as_ref().filter(|stage| stage.is_removal())?;
-    let won = evidence.stage(StageKind::Lacked);
-    let same = evidence.stages.iter().filter(|other| {
-        other.kind == stage.kind && won.is_none_or(|won| other.when.0 <= won.when.0)
-    });
-    let mut nodes = order::distinct(same.map(|stage| stage.node));
-    // A replica that kept some of the records lost those only to the new leader.
-    if won.is_some_and(|won| nodes.contains(&won.node)) {
-        let truncated = evidence.stages.iter().filter(|stage| stage.kind == StageKind::Truncated);
-        let kept_some = Vec::from_iter(truncated.map(|stage| stage.node));
-        nodes.retain(|node| won.is_some_and(|won| won.node == *node) || !kept_some.contains(node));
-    }
-    let who = &writer.names().nodes(&nodes);
-    let many = &count(nodes.len());
-    let first = match stage.kind {
-        StageKind::Unflushed => t.unflushed(who, &t.them(records)),
-        _ => t.disk_lost(who, &t.them(records), many),
-    };
-    let had_others =
-        evidence.stages.iter().any(|stage| stage.is_removal() && !nodes.contains(&stage.node));
-    let second = match won {
-        _ if evidence.stage(StageKind::AckedByOnlyReplica).is_some() => {
-            Some(t.only_replica.to_owned())
+pub(super) fn loss(writer: &StoryWriter, cause: &RootCause) -> Words {
+    let (t, names) = (writer.reasons(), writer.names());
+    let them = &t.them(&records(writer, cause));
+    let (acks, many) = acks(writer, cause);
+    let rule = &t.no_wait(&acks, &many);
+    let node = |node| names.node(node);
+    Some(vec![match cause.loss() {
+        Loss::NeverWritten(_) => t.never_sent.to_owned(),
+        Loss::Crashed { holders } => t.only_had_at_crash(&names.nodes(&holders), them, rule),
+        Loss::HandedOver { holders, leader } => {
+            t.only_had_at_handover(&names.nodes(&holders), them, &node(leader), rule)
         }
-        Some(won) if had_others => Some(t.then_elected(&writer.names().node(won.node))),
-        _ => evidence.stage(StageKind::AckedByFewer).map(|stage| t.isr_was(&list(&stage.others))),
-    };
-    Some([first].into_iter().chain(second).collect())
+        Loss::Replaced { holders, leader } => {
+            t.only_had(&names.nodes(&holders), them, &node(leader), rule)
+        }
+        Loss::PartlyCopied { copiers, leader } if copiers.is_empty() => {
+            t.led_without(&node(leader), them, rule)
+        }
+        Loss::PartlyCopied { copiers, leader } => {
+            t.led_without_copies(&node(leader), them, &names.nodes(&copiers), rule)
+        }
+        Loss::PassedOver { replica, had_all, leader } => {
+            let what = if had_all { them } else { t.some_of_them };
+            t.passed_over(&node(replica), what, &acks, &node(leader))
+        }
+        Loss::Copies { how, nodes, then } => {
+            let first = match how {
+                StageKind::Unflushed => t.unflushed(&names.nodes(&nodes), them),
+                _ => t.disk_lost(&names.nodes(&nodes), them, &count(nodes.len())),
+            };
+            let second = match then {
+                Sequel::OnlyReplica => Some(t.only_replica.to_owned()),
+                Sequel::Elected(leader) => Some(t.then_elected(&node(leader))),
+                Sequel::SmallIsr(isr) => Some(t.isr_was(&list(&isr))),
+                Sequel::None => None,
+            };
+            return Some([first].into_iter().chain(second).collect());
+        }
+        Loss::Other { rule: Rule::WeakAcks, .. } => writer.closed(rule.clone()),
+        Loss::Other { .. } => return None,
+    }])
 }
 
-pub(super) const DEPOSED: Entry =
-    Entry { of_records: |writer, cause| Some(vec![deposed(writer, cause)?]), ..Entry::PLAIN };
-
-fn deposed(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
+pub(super) fn deposed(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     let stage = cause.stage.as_ref()?;
     let acks = format!("acks={}", value(&stage.setting?));
     Some(writer.reasons().deposed(&writer.names().node(stage.node), &acks))
 }
 
-pub(super) const WEAK_ACKS: Entry = Entry { of_records: weak_acks, ..Entry::PLAIN };
-
-fn weak_acks(writer: &StoryWriter, cause: &RootCause) -> Words {
-    let t = writer.reasons();
-    let names = writer.names();
-    let evidence = &cause.evidence;
-    let them = &t.them(&records(writer, cause));
-    if cause.stage.as_ref()?.kind == StageKind::NeverWritten {
-        let fault = evidence.fault(|_| true).map(|fault| writer.fault(fault));
-        return Some(vec![fault.map_or(t.never_sent.to_owned(), |it| t.never_arrived(&it))]);
-    }
-    let (acks, many) = acks(writer, cause);
-    let rule = &t.no_wait(&acks, &many);
-    let had = evidence.find(|because| match because {
-        Because::HadBy { replicas, .. } => Some(replicas),
-        _ => None,
-    });
-    let (Some(holders), Some(leader)) = (had, evidence.elected()) else {
-        return Some(vec![writer.closed(rule.clone())]);
-    };
-    let only = &names.nodes(holders);
-    // The holders are those of the last record. Others can have copied the earlier ones.
-    let copies = evidence.stages.iter().filter(|stage| stage.kind == StageKind::Copied);
-    let mut copiers = order::distinct(copies.map(|stage| stage.node));
-    copiers.retain(|node| !holders.contains(node));
-    let is_shared = !copiers.is_empty();
-    copiers.retain(|node| *node != leader);
-    let leader = &names.node(leader);
-    let has = |kind: fn(NodeId) -> FaultKind| {
-        evidence.fault(|fault| holders.iter().all(|node| fault == kind(*node))).is_some()
-    };
-    let is_preferred = writer.diagnosis().transitions.iter().any(|change| {
-        change.faults.is_empty()
-            && evidence.stage(StageKind::Lacked).is_some_and(|it| it.when.0 == change.time)
-    }) && evidence
-        .reasons
-        .iter()
-        .any(|reason| matches!(reason.because, Because::Preferred { .. }));
-    let had_any = |node: &NodeId| holders.contains(node) || copiers.contains(node);
-    Some(vec![match evidence.passed_over.filter(had_any) {
-        Some(node) => {
-            let what = if holders.contains(&node) { them } else { t.some_of_them };
-            t.passed_over(&names.node(node), what, &acks, leader)
-        }
-        None if is_shared && copiers.is_empty() => t.led_without(leader, them, rule),
-        None if is_shared => t.led_without_copies(leader, them, &names.nodes(&copiers), rule),
-        None if is_preferred => t.only_had_at_handover(only, them, leader, rule),
-        None if has(FaultKind::Crashed) => t.only_had_at_crash(only, them, rule),
-        None => t.only_had(only, them, leader, rule),
-    }])
-}
-
-pub(super) const SMALL_ISR: Entry =
-    Entry { of_records: |writer, cause| Some(vec![small_isr(writer, cause)?]), ..Entry::PLAIN };
-
-fn small_isr(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
+pub(super) fn small_isr(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     let t = writer.reasons();
     let stage = cause.stage.as_ref()?;
     let leader = writer.names().node(cause.evidence.elected()?);
@@ -247,12 +191,7 @@ fn small_isr(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     Some(t.small_isr(&value(&stage.setting?), &list(&stage.others), &leader, &them))
 }
 
-pub(super) const NO_IDEMPOTENCE: Entry = Entry {
-    of_records: |writer, cause| Some(vec![no_idempotence(writer, cause)?]),
-    ..Entry::PLAIN
-};
-
-fn no_idempotence(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
+pub(super) fn no_idempotence(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     let t = writer.reasons();
     let run = writer.run();
     let is_copied = cause.evidence.subject.as_ref()?.what.is(Kind::Duplicated);
@@ -264,7 +203,7 @@ fn no_idempotence(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
         ([only], Some(library)) => {
             writer.sentences.story().setting(&writer.names().writer(*only), library)
         }
-        _ => writer.clients(nodes.iter().map(|node| writer.names().writer(*node)).collect()),
+        _ => writer.names().list(nodes.iter().map(|node| writer.names().writer(*node)).collect()),
     };
     Some(match kind {
         Kind::Reordered => t.overtaken(&who),
@@ -276,10 +215,7 @@ fn no_idempotence(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     })
 }
 
-pub(super) const HANDOVER: Entry =
-    Entry { of_records: |writer, cause| Some(vec![handover(writer, cause)?]), ..Entry::PLAIN };
-
-fn handover(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
+pub(super) fn handover(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     let t = writer.reasons();
     let names = writer.names();
     let leader = match cause.evidence.subject.as_ref()?.what {
@@ -298,13 +234,11 @@ fn handover(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     })
 }
 
-pub(super) const UNLISTED: Entry =
-    Entry { of_records: |writer, cause| Some(vec![unlisted(writer, cause)?]), ..Entry::PLAIN };
-
-/// The reason's own sentence, or else the one that `why --all` has in short.
+/// The reason's own sentence, or else the nearest reason of its subject.
 pub(super) fn unlisted(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
-    match cause.reason.as_ref().filter(|_| cause.rule != Rule::Handover) {
-        Some(reason) => writer.event(reason).or_else(|| Some(writer.sentences.reason(reason))),
-        None => writer.gist_of(cause.evidence.subject.as_ref()?),
+    if let Some(reason) = cause.reason.as_ref().filter(|_| cause.rule != Rule::Handover) {
+        return Some(writer.sentences.because(reason));
     }
+    let explanation = writer.why().explain(cause.evidence.subject.as_ref()?);
+    (!explanation.reasons.is_empty()).then(|| writer.sentences.nearest(&explanation))
 }

@@ -1,33 +1,17 @@
-//! Transactions that hang, end wrongly or block readers, and the output of a group.
+//! Transactions that were taken over, or timed out.
 
 use highwater_protocol::NodeId;
-use highwater_sim::waits::WaitKind;
+
 use highwater_words::count;
 
-use super::{Entry, Words, sentences};
-use crate::diagnosis::{RootCause, WaitCause};
+use super::Words;
+use crate::diagnosis::RootCause;
 use crate::figures::rough_duration;
 use crate::message::story::StoryWriter;
 use crate::why::{Because, InTransaction, Source};
 
-pub(super) const NO_REWIND: Entry = Entry {
-    of_records: |writer, _| Some(vec![writer.reasons().no_rewind.to_owned()]),
-    ..Entry::PLAIN
-};
-
-pub(super) const READ_UNCOMMITTED: Entry = Entry {
-    of_records: |writer, cause| Some(vec![super::records::unlisted(writer, cause)?]),
-    ..Entry::PLAIN
-};
-
-pub(super) const TAKEN_OVER: Entry = Entry {
-    of_records: |writer, cause| {
-        Some(vec![taken_over(writer, cause.evidence.subject.as_ref()?.what.client()?)])
-    },
-    ..Entry::PLAIN
-};
-
-fn taken_over(writer: &StoryWriter, producer: NodeId) -> String {
+pub(super) fn taken_over(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
+    let producer = cause.evidence.subject.as_ref()?.what.client()?;
     let t = writer.reasons();
     let run = writer.run();
     let names = writer.names();
@@ -37,15 +21,13 @@ fn taken_over(writer: &StoryWriter, producer: NodeId) -> String {
         (0..specs.len()).filter(|it| id.is_some() && specs[*it].config.transactional_id == id);
     let rivals: Vec<NodeId> =
         rivals.map(|it| run.producer_node(it)).filter(|it| *it != producer).collect();
-    match rivals[..] {
+    Some(match rivals[..] {
         [rival] => t.taken_over(&names.writer(rival), &names.writer(producer)),
         _ => t.taken_over(t.another_process, &names.writer(producer)),
-    }
+    })
 }
 
-pub(super) const TIMEOUT: Entry = Entry { of_records: transaction_timeout, ..Entry::PLAIN };
-
-fn transaction_timeout(writer: &StoryWriter, cause: &RootCause) -> Words {
+pub(super) fn timeout(writer: &StoryWriter, cause: &RootCause) -> Words {
     let t = writer.reasons();
     let run = writer.run();
     if let Because::Transaction(InTransaction::TransactionFailed { .. }) = cause.because()? {
@@ -70,22 +52,4 @@ fn transaction_timeout(writer: &StoryWriter, cause: &RootCause) -> Words {
         poll.map(|config| t.whole_poll(&count(config.max_poll_records))).or(interval
             .map(|length| writer.sentences.story().long_transactions(&rough_duration(length))));
     Some([t.transaction_timeout(&writer.setting(setting))].into_iter().chain(cause).collect())
-}
-
-pub(super) const LOST_MARKER: Entry = Entry {
-    of_records: |writer, _| Some(vec![writer.reasons().lost_marker.to_owned()]),
-    of_wait: |writer, _, _| Some(vec![writer.reasons().lost_marker.to_owned()]),
-};
-
-pub(super) const OPEN_TRANSACTION: Entry = Entry { of_wait: open_transaction, ..Entry::PLAIN };
-
-fn open_transaction(writer: &StoryWriter, _: &RootCause, wait: &WaitCause) -> Words {
-    let t = writer.reasons();
-    let producer = wait.obstacle.nodes.first().map(|node| writer.names().writer(*node));
-    let who = &producer.unwrap_or_else(|| writer.sentences.story().a_producer.to_owned());
-    let rule = match wait.timer().filter(|timer| timer.kind == WaitKind::TransactionEnd) {
-        Some(timeout) => t.open_until(who, &writer.timer(timeout)?),
-        None => writer.until(t.open_transaction(who), wait),
-    };
-    sentences([writer.fault_of(wait), Some(rule)])
 }

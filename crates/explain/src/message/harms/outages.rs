@@ -28,7 +28,8 @@ impl OutageWords {
             [_] if *partitions > 1 => t.for_up_to(&all),
             _ if *partitions > 1 => t.for_up_to_in_all(&all),
             [only] => stretch(only, harm.end, t),
-            _ => t.for_often(&all, &rough_instant(harm.end), &count(intervals.len())),
+            [_, _] => t.for_twice(&all),
+            _ => t.for_often(&all, &count(intervals.len())),
         };
         let partitions = match *partitions {
             0 => None,

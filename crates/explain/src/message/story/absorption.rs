@@ -1,6 +1,5 @@
 //! Line two of a run without harm: what absorbed each fault.
 
-use highwater_protocol::order::each_once;
 use std::cmp::Reverse;
 
 use highwater_protocol::order;
@@ -8,7 +7,7 @@ use highwater_words::count;
 
 use super::StoryWriter;
 use crate::diagnosis::{Absorber, Absorption, Rule};
-use crate::figures::{rough_duration, rough_instant};
+use crate::figures::rough_duration;
 use crate::why::{Fault, FaultKind};
 
 impl StoryWriter<'_> {
@@ -24,9 +23,9 @@ impl StoryWriter<'_> {
             let is_over = |it: &&Absorption| it.faults.iter().all(|fault| fault.until.is_some());
             order::sort_by_key(&mut absorptions, is_over);
         }
-        let mut all = each_once(absorptions.into_iter().map(|it| self.absorbed(it)));
+        let mut all = Vec::from_iter(absorptions.into_iter().map(|it| self.absorbed(it)));
         if let Some(change) = &self.diagnosis.change {
-            match (change.rule, self.reason_of(change)) {
+            match (change.rule, self.ruling(change)) {
                 (Rule::KnownBug, Some(reason)) => all.insert(0, reason),
                 (rule, reason) if rule == Rule::Handover || all.is_empty() => all.extend(reason),
                 _ => {}
@@ -44,7 +43,7 @@ impl StoryWriter<'_> {
         let mut distinct = faults.clone();
         order::sort_by_key(&mut distinct, |fault| fault.kind);
         distinct.dedup_by_key(|fault| fault.kind);
-        let fault = &self.sentences.happened(&distinct, false);
+        let fault = &self.sentences.happened(&distinct);
         match by {
             Absorber::Handover
                 if matches!(faults[0].kind, FaultKind::Restarted(_)) && nodes.len() > 1 =>
@@ -65,23 +64,21 @@ impl StoryWriter<'_> {
             Absorber::NobodyWaited => t.nobody_waited(fault),
             Absorber::NoOpenTransaction => t.no_transaction(fault),
             Absorber::ReadOn => {
-                let slowest = faults.iter().min_by_key(|fault| Reverse(fault.kind.latency()));
-                self.closed(self.sentences.faults(&Vec::from_iter(slowest.copied()), None))
+                order::sort_by_key(&mut distinct, |fault| Reverse(fault.kind.latency()));
+                self.closed(self.sentences.faults(&distinct[..1]))
             }
-            Absorber::Planned => {
-                self.closed(self.reasons().at(fault, &rough_instant(faults[0].time)))
-            }
+            Absorber::Planned => self.closed(self.sentences.faults(&faults[..1])),
         }
     }
 
     /// `6 brokers restarted, in 3 racks`
-    pub(super) fn roll(&self, restarts: &[Fault]) -> String {
-        let schedule = self.run().schedule();
+    fn roll(&self, restarts: &[Fault]) -> String {
+        let (t, schedule) = (highwater_words::step(self.sentences.lang()), self.run().schedule());
         let brokers = restarts.iter().filter_map(|fault| schedule.broker(fault.kind.node()?));
         let racks = order::distinct(brokers.filter_map(|spec| spec.config.broker_rack)).len();
         match racks > 1 && racks < restarts.len() {
-            true => self.texts().roll_by_rack(&count(restarts.len()), &count(racks)),
-            false => self.texts().roll(&count(restarts.len())),
+            true => t.roll_by_rack(&count(restarts.len()), &count(racks)),
+            false => t.roll(&count(restarts.len())),
         }
     }
 }

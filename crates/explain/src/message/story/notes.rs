@@ -4,7 +4,7 @@ use highwater_sim::ActionKind;
 use highwater_sim::waits::Ending;
 use highwater_words::count;
 
-use super::{Story, StoryWriter};
+use super::StoryWriter;
 use crate::causes::{Cause, Causes, Faults, Role};
 use crate::message::Sentences;
 
@@ -12,15 +12,16 @@ use crate::message::Sentences;
 const LINES_MAX: usize = 8;
 
 impl StoryWriter<'_> {
-    pub(super) fn notes_of_trials(&self, story: &Story) -> Vec<String> {
+    pub(super) fn notes_of_trials(&self) -> Vec<String> {
         let causes = self.causes;
-        let Some(cause) = story.kind.and_then(|kind| causes.cause(kind)) else {
+        let Some(cause) = self.diagnosis.first_kind().and_then(|kind| causes.cause(kind)) else {
             return Vec::new();
         };
         let t = highwater_words::cause(self.sentences.lang());
         let sentences = self.sentences;
         let has_faults = self.diagnosis.script.iter().any(|event| !event.faults.is_empty());
         let needs_none = cause.is_proved && cause.faults().is_empty() && has_faults;
+        let is_behind_wait = self.diagnosis.stated_phases().any(|it| !it.faults.is_empty());
         let chance = causes.chance.filter(|chance| chance.kind == cause.kind).map(|chance| {
             let (seeds, (least, most)) = (count(chance.seeds), chance.range);
             match chance.harmed < chance.seeds {
@@ -32,7 +33,7 @@ impl StoryWriter<'_> {
         let shifts = timing.and_then(|timing| sentences.line_numbers(causes, &timing.shifting));
         let notes = [
             self.either(causes, cause),
-            (needs_none && story.told.is_empty()).then(|| t.no_fault.to_owned()),
+            (needs_none && !is_behind_wait).then(|| t.no_fault.to_owned()),
             chance.or(timing.map(|timing| {
                 sentences.story().timing(&count(timing.harmed), &count(timing.tried))
             })),
@@ -55,23 +56,23 @@ impl StoryWriter<'_> {
         }
     }
 
-    pub fn bystanders(&self, story: &Story) -> Option<String> {
-        let lines = self.sentences.line_numbers(self.causes, &self.idle_faults(story))?;
+    pub fn bystanders(&self) -> Option<String> {
+        let lines = self.sentences.line_numbers(self.causes, &self.idle_faults())?;
         Some(highwater_words::cause(self.sentences.lang()).bystanders(&lines))
     }
 
     /// The line of each fault whose role is known.
-    pub fn roles(&self, story: &Story) -> Vec<(u32, Role)> {
+    pub fn roles(&self) -> Vec<(u32, Role)> {
         let causes = self.causes;
-        let idle = self.idle_faults(story);
+        let idle = self.idle_faults();
         let is_idle = |line| idle.iter().any(|fault| causes.faults[*fault].line == line);
         let mut roles = causes.roles();
         roles.retain(|(line, role)| *role != Role::Bystander || is_idle(*line));
         roles
     }
 
-    /// The faults that play no part, unless they are at the root of a wait that the story tells.
-    fn idle_faults(&self, story: &Story) -> Faults {
+    /// The faults that play no part, unless they are at the root of a wait.
+    fn idle_faults(&self) -> Faults {
         let causes = self.causes;
         let is_idle = |line: &usize| {
             let first = causes.faults[*line].actions[0];
@@ -80,10 +81,8 @@ impl StoryWriter<'_> {
             // A request that has ended a wait is a remedy.
             let is_remedy = action.kind() == ActionKind::Admin
                 && phases.any(|phase| phase.ending == Ending::Action(first));
-            let mut behind_waits =
-                self.diagnosis.obstacles.iter().flat_map(|obstacle| obstacle.faults());
-            let is_behind_wait =
-                story.told.contains(&first) && behind_waits.any(|it| it.action == first);
+            let mut behind_waits = self.diagnosis.stated_phases().flat_map(|phase| &phase.faults);
+            let is_behind_wait = behind_waits.any(|it| it.action == first);
             !is_remedy && !is_behind_wait
         };
         causes.found.bystanders.iter().copied().filter(is_idle).collect()

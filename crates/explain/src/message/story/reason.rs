@@ -1,111 +1,106 @@
-//! The reason of a harm, for line two and for a single event.
+//! The reason of a harm or of one event: the sentence of its largest row, or of its rule.
 
-use highwater_protocol::{NodeId, Time, order};
-use highwater_sim::ledger::DELAY;
+use highwater_protocol::Time;
+use highwater_protocol::group::GroupId;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::waits::WaitKind;
 use highwater_words::count;
 
 use super::StoryWriter;
-use crate::diagnosis::{RootCause, Rule};
-use crate::message::families::{Entry, records};
-use crate::message::join;
+use super::blocks::Place;
+use crate::diagnosis::rows::{Blocker, Row, Until, Waited, largest, longest_wait};
+use crate::diagnosis::{RootCause, Rule, leading_wait};
+use crate::message::families;
 use crate::message::waits::paragraph;
 use crate::message::why::value;
-use crate::why::{Fault, Setting, Source, Subject};
-
-/// More clients are only counted.
-const NAMES_MAX: usize = 2;
+use crate::why::{Explanation, Setting, Source, StageKind};
 
 impl StoryWriter<'_> {
-    /// `None` if the evidence lacks what the sentences need.
-    pub(super) fn reason_of(&self, cause: &RootCause) -> Option<String> {
-        let sentences = match cause.wait.as_ref().filter(|_| cause.bug.is_none()) {
-            Some(wait) => self.reason_of_wait(cause, wait),
-            None if cause.kind == Some(Kind::AtRisk) => records::at_risk(self, cause),
-            None => (Entry::of(cause.rule).of_records)(self, cause),
-        };
-        Some(paragraph(sentences?)).filter(|text| !text.is_empty())
-    }
-
-    /// The first cause of a harm that has words, and those words.
-    pub(super) fn explained(&self, kind: Kind) -> Option<(&RootCause, String)> {
-        let mut causes = self.diagnosis.causes(Some(kind)).iter();
-        let (cause, text) = causes.find_map(|cause| Some((cause, self.reason_of(cause)?)))?;
-        Some((cause, self.with_share(cause, text)))
+    /// The words of a rule that decided what became of records. `None` if it has none.
+    pub(super) fn ruling(&self, cause: &RootCause) -> Option<String> {
+        let is_of_records = cause.wait.is_none() || cause.bug.is_some();
+        Some(paragraph(families::words(self, cause).filter(|_| is_of_records)?))
     }
 
     /// The reason of one harm.
     pub fn reason_for(&self, kind: Kind) -> Option<String> {
-        self.explained(kind).map(|(_, text)| text)
-    }
-
-    /// The reason of the part of a harm that a subject is about; `None` if it is no harm.
-    pub(crate) fn reason_for_subject(&self, subject: &Subject) -> Option<String> {
-        self.why.causes_for(self.diagnosis, subject).iter().find_map(|cause| self.reason_of(cause))
-    }
-
-    /// The reason of the wait that held a client up at an instant.
-    pub(crate) fn reason_at(&self, time: Time) -> Option<String> {
-        let is_then = |cause: &&RootCause| {
-            let mut phases = cause.wait.iter().flat_map(|wait| &wait.obstacle.phases);
-            phases.any(|it| (it.phase.from..it.phase.to).contains(&time))
-        };
-        let causes = self.diagnosis.harms.iter().flat_map(|harm| &harm.causes);
-        causes.filter(is_then).cloned().find_map(|mut cause| {
-            // How the wait ended says nothing about that instant.
-            cause.wait.as_mut()?.end = None;
-            self.reason_of(&cause)
+        let causes = self.diagnosis.causes(Some(kind));
+        let reason = self.reason(kind, self.diagnosis.rows(Some(kind)), causes)?;
+        Some(match self.diagnosis.share_of_reason(kind) {
+            Some(share) => self.reasons().share(&count(share), &reason),
+            None => reason,
         })
     }
 
-    /// Says how often a reason applied, or for how much of a loss.
-    fn with_share(&self, cause: &RootCause, text: String) -> String {
+    fn reason(&self, kind: Kind, rows: &[Row], causes: &[RootCause]) -> Option<String> {
         let t = self.reasons();
-        let like = Vec::from_iter(self.diagnosis.like(cause).filter(|other| other.amount > 0));
-        // A reason names its nodes, so it isn't true of a wait for others.
-        let nodes = |cause: &RootCause| cause.wait.as_ref().map(|wait| wait.obstacle.nodes.clone());
-        let repeats = like.iter().filter(|other| nodes(other) == nodes(cause)).count();
-        if cause.kind.is_some_and(Kind::is_time) && cause.rule != Rule::Hurried && repeats > 1 {
-            return join(&text, &t.again(&count(repeats - 1)));
-        }
-        let Some(lost) = self.harms().get(Kind::Lost).filter(|_| cause.kind == Some(Kind::Lost))
-        else {
-            return text;
+        // Records that a producer gave up have their own row.
+        let failure = largest(rows).filter(|_| kind == Kind::Failed).map(|row| self.claim(row));
+        let Some(waited) = leading_wait(kind, rows, causes) else {
+            let ruling = causes.iter().find_map(|cause| self.ruling(cause));
+            let wait = || Some(self.block(longest_wait(rows)?.waited()?, Place::LineTwo));
+            return ruling.or(failure).or_else(wait);
         };
-        let same = like.iter().filter(|other| self.reason_of(other).as_ref() == Some(&text));
-        let share: u64 = same.map(|other| other.amount).sum();
-        let is_all = like.iter().map(|other| other.amount).sum::<u64>() == lost.amount();
-        let times =
-            order::distinct(like.iter().filter_map(|it| Some(it.evidence.subject.as_ref()?.time)));
-        let times = times.chunk_by(|one, next| next.since(*one) <= DELAY).count();
-        match share {
-            _ if share == 0 || share == lost.amount() => text,
-            _ if is_all && times > 1 => t.often(&count(times), &text),
-            _ => t.share(&count(share), &text),
-        }
+        let consequence = match kind {
+            Kind::Failed => failure,
+            Kind::Repeated => Some(t.not_committed.to_owned()),
+            Kind::Lost => Some(t.never_sent.to_owned()),
+            _ => None,
+        };
+        let sentence = self.block(
+            waited,
+            if consequence.is_some() { Place::BeforeConsequence } else { Place::LineTwo },
+        );
+        Some(paragraph([sentence].into_iter().chain(consequence)))
     }
 
-    /// The key of the setting that decided.
-    pub(super) fn setting_of(&self, cause: &RootCause) -> Option<&'static str> {
-        let minimum = cause.blocking_wait().filter(|wait| wait.kind == WaitKind::MinIsr);
-        let of_wait = minimum.map(|_| "min.insync.replicas");
-        let of_wait = of_wait.or_else(|| cause.wait.as_ref()?.timer()?.setting());
+    /// The reason of a harm's part or of a wait is made as that of a whole harm. Any other event
+    /// has its faults and its nearest reason.
+    pub fn main_reason(&self, explanation: &Explanation) -> String {
+        let subject = &explanation.subject;
+        let rows = self.why.rows_of_subject(subject);
+        let reason = match self.diagnosis.kind_of(subject) {
+            Some(kind) => {
+                self.reason(kind, &rows, &self.why.causes_for(self.diagnosis, kind, subject))
+            }
+            None => {
+                longest_wait(&rows).and_then(Row::waited).map(|it| self.block(it, Place::LineTwo))
+            }
+        };
+        reason.unwrap_or_else(|| self.sentences.nearest(explanation))
+    }
+
+    /// The sentence of the wait that held a client up at an instant.
+    pub(crate) fn reason_at(&self, time: Time) -> Option<String> {
+        let rows = self.diagnosis.harms.iter().flat_map(|harm| &harm.rows);
+        let then = rows.filter(|row| row.times.iter().any(|it| (it.0..it.1).contains(&time)));
+        Some(self.block(then.filter_map(Row::waited).find(|it| it.block.is_known())?, Place::Row))
+    }
+
+    /// The key of the setting that decided the first harm.
+    pub(super) fn deciding_setting(&self) -> Option<&'static str> {
+        let kind = self.diagnosis.first_kind();
+        let (rows, causes) = (self.diagnosis.rows(kind), self.diagnosis.causes(kind));
+        if let Some(waited) = kind.and_then(|kind| leading_wait(kind, rows, causes)) {
+            let is_of_acks = kind == Some(Kind::Lost);
+            return if is_of_acks { Some("acks") } else { setting_of(waited) };
+        }
+        let cause = causes.first()?;
         let of_reason = cause.reason.as_ref().and_then(|reason| reason.settings.first());
         let of_stage = cause.stage.as_ref().and_then(|stage| stage.setting.as_ref());
-        let of_rule = match cause.rule {
-            Rule::NoIdempotence => Some("enable.idempotence"),
-            Rule::Pace => Some("process.time"),
-            _ => cause.waits_for(WaitKind::DiskFull).then_some("disk.size"),
-        };
-        of_rule.or(of_wait).or(of_reason.or(of_stage).map(|setting| setting.key))
+        match (cause.rule, cause.stage.as_ref().map(|stage| stage.kind)) {
+            (Rule::NoIdempotence, _) => Some("enable.idempotence"),
+            (Rule::Pace, _) => Some("process.time"),
+            (_, Some(StageKind::NeverWritten)) => Some("acks"),
+            _ => of_reason.or(of_stage).map(|setting| setting.key),
+        }
     }
 
-    /// The one sentence of an explanation, for a subject that no rule accounts for.
-    pub(crate) fn gist_of(&self, subject: &Subject) -> Option<String> {
-        let explanation = self.why.explain_from_history(subject);
-        let text = self.sentences.one_gist(&explanation.gist, subject);
-        Some(text).filter(|text| text != self.sentences.full_stop())
+    /// That a group has more members than its topic has partitions.
+    pub(crate) fn idle_members(&self, group: GroupId) -> Option<String> {
+        let partitions = self.run().history().groups[usize::from(group.0)].partitions.len();
+        let idle = self.run().schedule().members(group).count().saturating_sub(partitions);
+        (idle > 0).then(|| self.reasons().idle_members(&count(idle), &count(partitions)))
     }
 
     /// `retention.ms (20 s)`
@@ -117,30 +112,24 @@ impl StoryWriter<'_> {
         self.sentences.story().setting(key, &value(setting))
     }
 
-    /// `broker 2 crashed`
-    pub(crate) fn fault(&self, fault: Fault) -> String {
-        self.sentences.happened(&[fault], false)
-    }
-
     /// A clause as a sentence.
     pub(crate) fn closed(&self, clause: String) -> String {
         clause + self.sentences.full_stop()
     }
+}
 
-    /// A sentence as a clause.
-    pub(super) fn opened(&self, sentence: String) -> String {
-        sentence.strip_suffix(self.sentences.full_stop()).map_or(sentence.clone(), str::to_owned)
-    }
-
-    pub(crate) fn clients(&self, names: Vec<String>) -> String {
-        match names.len() {
-            ..=NAMES_MAX => self.names().list(names),
-            many => self.texts().clients(&count(many)),
-        }
-    }
-
-    pub(crate) fn is_static(&self, member: NodeId) -> bool {
-        let spec = self.run().consumer_index(member).map(|it| &self.run().schedule().consumers[it]);
-        spec.is_some_and(|spec| spec.config.group_instance_id.is_some())
+fn setting_of(waited: &Waited) -> Option<&'static str> {
+    let block = &waited.block;
+    let mut waits = block.rule().into_iter().chain(&block.besides);
+    let of_rule = waits.find_map(|wait| match wait.kind {
+        WaitKind::MinIsr => Some("min.insync.replicas"),
+        WaitKind::DiskFull => Some("disk.size"),
+        WaitKind::Processing => Some("process.time"),
+        _ => None,
+    });
+    match (&block.by, waited.until.first()) {
+        (Blocker::Pace { .. }, _) => Some("process.time"),
+        (_, Some(Until::Timer(wait))) => of_rule.or(wait.setting()),
+        _ => of_rule,
     }
 }

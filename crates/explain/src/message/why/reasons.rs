@@ -6,11 +6,12 @@ use crate::message::{Texts, join};
 use crate::names::Say;
 use crate::why::{Because, Eligibility, Fault, FaultKind, JoinRule, Reason, Unclean};
 use highwater_protocol::{Acks, ErrorCode, Micros, NodeId, Offset, Time};
+use highwater_sim::ledger::DependsOn as Fate;
 
 impl Sentences {
     /// One reason, starting in lower case.
     #[expect(clippy::too_many_lines, reason = "a flat match over all reasons")]
-    pub(super) fn because(&self, reason: &Reason) -> String {
+    pub(in crate::message) fn because(&self, reason: &Reason) -> String {
         use Because::*;
         let t = self.texts();
         let say = |value: &dyn Say| value.say(&self.names);
@@ -20,7 +21,8 @@ impl Sentences {
         // An old release behaves the same without having the setting.
         let has_setting = !setting.is_empty();
         match &reason.because {
-            Fault(_) | SlowLink { .. } | SlowAnswers { .. } => self.together(&[reason]),
+            Fault(_) | SlowLink { .. } => self.together(&[reason]),
+            SlowAnswers { leader } => t.slow_answers(&say(leader), setting) + t.full_stop,
             SessionEnded { broker, last_contact, noticed, new_by } => {
                 let checks = reason.settings.first().map_or(0, |setting| setting.number() / 8);
                 let (broker, heard) = (&say(broker), &say(last_contact));
@@ -174,8 +176,8 @@ impl Sentences {
             WroteAlone { replica, epoch, from, leader } => {
                 t.wrote_alone(&say(replica), &say(epoch), &say(from), &say(leader))
             }
-            ElectedWithout { leader, time, epoch, end } => {
-                t.elected_without(&say(leader), &say(time), &say(end), &say(epoch))
+            ElectedWithout { leader, epoch, end, .. } => {
+                t.elected_without(&say(leader), &say(end), &say(epoch))
             }
             NoElr if has_setting => t.no_elr(setting),
             NoElr => t.only_isr_members.to_owned(),
@@ -250,8 +252,15 @@ impl Sentences {
             ElectionFollows { isr } => t.election_follows(&say(isr)),
             SendBlocked { producer } if has_setting => t.send_blocked(&say(producer), setting),
             SendBlocked { producer } => t.expired(&say(producer), setting),
-            DependsOn(risk) => self.depends_on(risk, "") + t.full_stop,
-            NoController { down, of, .. } => self.no_controller(down, *of) + t.full_stop,
+            DependsOn(risk) => {
+                let text = match risk.depends_on {
+                    Fate::Election => Texts::depends_on_election,
+                    Fate::Operator => Texts::depends_on_operator,
+                    Fate::Delivery => return t.depends_on_delivery.to_owned(),
+                };
+                text(t, &self.names.any_of(&risk.holders), &self.names.any_of(&risk.lacking))
+            }
+            NoController { .. } => t.nothing_could_change.to_owned(),
             AheadOfLeader { replica, leader } => t.ahead_of_leader(&say(replica), &say(leader)),
             DiskFull { broker, by_logs: true } => t.disk_used_up(&say(broker)),
             DiskFull { broker, by_logs: false } => t.disk_full(&say(broker)),
@@ -265,7 +274,7 @@ impl Sentences {
             DifferenceUnnoticed { by_epochs: false } => t.difference_unnoticed.to_owned(),
             DifferenceUnnoticed { .. } => t.difference_unnoticed_by_epochs.to_owned(),
             PositionKept { position } => t.position_kept(&say(position)),
-            Expired { start } => t.retention(&say(start), &say(found), key, setting),
+            Expired { start } => t.retention(&say(start), key, setting),
             BehindLogStart { replica, leader, own_end, start } => {
                 t.behind_log_start(&say(replica), &say(leader), &say(own_end), &say(start))
             }

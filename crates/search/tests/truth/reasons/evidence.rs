@@ -3,7 +3,7 @@
 
 use super::super::phases::{agrees, reported};
 use super::{Witness, before};
-use highwater_explain::why::{Because, InGroup, InTransaction, Point, Reason, Unclean};
+use highwater_explain::why::{Because, InGroup, InTransaction, Reason, Unclean};
 use highwater_protocol::config::{CommitMode, ProducerConfig};
 use highwater_protocol::group::Departure;
 use highwater_protocol::message::IsolationLevel;
@@ -358,38 +358,6 @@ impl Witness<'_> {
             }
             OffsetsApart => consumers.any(|own| own.commit != CommitMode::Transaction),
             Overtaken { producer } => said!(self, run.now(), producer, Event::Retried { .. }),
-        })
-    }
-
-    /// The points that only repeat one of the reasons, which are checked themselves.
-    pub(super) fn follows_from(&self, point: &Point, reasons: &[Reason]) -> Option<bool> {
-        macro_rules! has {
-            ($because:pat $(if $guard:expr)?) => {
-                reasons.iter().any(|reason| matches!(&reason.because, $because $(if $guard)?))
-            };
-        }
-        use Because::*;
-        Some(match point {
-            Point::Nothing => has!(Fault(_) | Recovered(_) | SlowLink { .. } | SlowAnswers { .. }),
-            Point::Unflushed => {
-                self.did(self.run.now(), |action| matches!(action, Action::PowerLoss(_)))
-            }
-            Point::FirstEligible { leader } | Point::LastKnownLeader { leader } => {
-                self.was(self.subject.time, |then| then.leader == Some(*leader))
-            }
-            Point::FellBehind { .. } => has!(NotCaughtUp { .. } | Silent { .. }),
-            Point::CaughtUp { replica, .. } => {
-                self.was(self.subject.time, |then| then.isr.contains(replica))
-            }
-            Point::TooFarBehind { behind, allowed, .. } => behind.unsigned_abs() > *allowed,
-            Point::Silent { last_contact, timeout, .. } => {
-                *last_contact + *timeout <= self.subject.time
-            }
-            Point::OldSession { broker: own } => has!(SessionLives { broker, .. } if broker == own),
-            Point::TruncatesToHighWatermark => has!(CutAtHighWatermark { .. }),
-            Point::BelowPosition { position, end } => end < position,
-            Point::NoController { .. } => has!(NoController { .. }),
-            _ => return None,
         })
     }
 }
