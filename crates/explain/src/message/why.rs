@@ -181,7 +181,7 @@ impl Sentences {
                     + t.full_stop
             }
             (because, Some(time)) if because.is_decision() => {
-                self.story().at(&short_instant(time), &self.because(first))
+                self.story().at(&short_instant(time), &capital(self.because(first)))
             }
             _ => self.because(first),
         })

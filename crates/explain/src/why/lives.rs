@@ -283,12 +283,11 @@ impl Why<'_> {
                         .min_isr(id, answered.0)
                         .filter(|own| own.number() <= held.isr.len() as u64) =>
             {
-                Stage {
-                    others: held.isr,
-                    setting: Some(minimum),
-                    when: answered,
-                    ..stage(AckedByFewer)
-                }
+                // An old release behaves the same without having the setting.
+                let missing = &self.run.schedule().environment.omitted.not_in_release;
+                let setting =
+                    Some(minimum).filter(|it| !missing.contains(&it.key)).or(self.acks(node));
+                Stage { others: held.isr, setting, when: answered, ..stage(AckedByFewer) }
             }
             _ => Stage { when: answered, ..stage(AckedByIsr) },
         };

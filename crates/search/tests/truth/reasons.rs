@@ -10,7 +10,7 @@ use highwater_explain::why::{
     Because, Eligibility, Fault, FaultKind, Reason, Subject, Unclean, Value, What,
 };
 use highwater_protocol::metadata::PartitionRegistration;
-use highwater_protocol::{Acks, ChangeCause, Event, Micros, NodeId, Time};
+use highwater_protocol::{Acks, ChangeCause, Event, NodeId, Time};
 use highwater_scenario::{Lang, keys};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::schedule::{ClientVerb, TimedAction};

@@ -56,7 +56,8 @@ fn measured(script: &str) -> (usize, Option<String>) {
     let rules = [
         ("two long lines", words(&all[..2]) > 65),
         ("too long", length > 300),
-        ("too many steps", steps.len() > 6),
+        // Each fault that a harm needs has its row.
+        ("too many rows", steps.len() > 11 || steps.iter().filter(|it| it.is_wait).count() > 6),
         ("out of order", !steps.is_sorted_by_key(|step| step.when().0.0 / 1_000_000)),
         ("a step repeats its time", steps.iter().any(has_own_time)),
         ("said twice", (0..rows.len()).any(|it| rows[..it].contains(&rows[it]))),

@@ -86,14 +86,13 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
 struct Fault {
     line: u32,
     at: Time,
-    is_request: bool,
 }
 
 fn faults(script: &str) -> Vec<Fault> {
     let fault = |(line, text): (u32, &str)| {
         let millis: u64 = text.strip_prefix("at ")?.split_once("ms")?.0.parse().unwrap();
-        let is_request = ["reassign", "set", "elect"].contains(&text.split(' ').nth(2)?);
-        Some(Fault { line, at: Time(millis * 1000), is_request })
+
+        Some(Fault { line, at: Time(millis * 1000) })
     };
     (1..).zip(script.lines()).filter_map(fault).collect()
 }

@@ -212,8 +212,9 @@ impl Why<'_> {
             _ if wait.kind == Down && phase.chain.contains(&Wait::new(DiskFull, wait.node)) => {
                 false
             }
-            Blocker::OldLeader { former, .. } => {
-                wait.node == *former && is_out(wait.kind)
+            Blocker::OldLeader { former, stay, .. } => {
+                let is_unaware = self.is_with_controller(wait) && *stay != Stay::Confined;
+                wait.node == *former && (is_out(wait.kind) || is_unaware)
                     || matches!(wait.kind, Backoff | MetadataAge)
                     || is_cut(wait.kind) && wait.node == phase.chain[0].node
             }
@@ -247,8 +248,9 @@ impl Why<'_> {
         use WaitKind::*;
         let state = self.registration(partition, phase.seen);
         let leader = state.and_then(|state| state.leader);
+        let is_of_former = matches!(wait.kind, Followers | MinIsr) && Some(wait.node) != leader;
         let found = match wait.kind {
-            Followers => Some(reading.of_followers(wait)),
+            Followers if !is_of_former => Some(reading.of_followers(wait)),
             EligibleReplica if state.is_some_and(|state| state.replicas == wait.peers) => {
                 let only = wait.peer().filter(|_| wait.peers.len() == 1);
                 only.and_then(|broker| {
@@ -264,7 +266,7 @@ impl Why<'_> {
                 reading.said.push(wait);
                 leader.map(|leader| Blocker::LeaderCutOff { client: wait.node, leader })
             }
-            _ if wait.kind.is_fault() => leader.and_then(|leader| {
+            _ if wait.kind.is_fault() || is_of_former => leader.and_then(|leader| {
                 Some(Blocker::LeaderOut { leader, state: reading.take_state(leader)? })
             }),
             _ => None,

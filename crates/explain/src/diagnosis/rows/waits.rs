@@ -10,7 +10,7 @@ use highwater_sim::{Action, ActionKind, ActionTarget, Process};
 
 use super::block::is_out;
 use super::{Block, Blocker, Claim, Row};
-use crate::why::{Change, FaultKind, Why};
+use crate::why::{Change, Fault, FaultKind, Why};
 
 /// Further outages of a harm aren't replayed. Their row says that it doesn't know their reason.
 const OUTAGES_MAX: usize = 400;
@@ -58,8 +58,10 @@ pub(crate) fn cover(
     impact: Option<&Impact>,
     end: Time,
 ) -> Vec<(Outage, Vec<Interval>)> {
-    let parts = impact.map_or_else(|| harm.parts.clone(), |impact| impact.parts(harm, end));
-    let own = parts.iter().filter(|part| part.of == of);
+    // That writes have stopped for good is about their last outages alone.
+    let has_stopped = impact.is_some_and(|it| matches!(it.figure, Figure::StoppedSince { .. }));
+    let own =
+        harm.parts.iter().filter(|part| part.of == of && (!has_stopped || part.when.1 == end));
     let mut outages = Vec::from_iter(own.filter_map(|part| Outage::of(harm.kind, part)));
     let in_partitions = outages.chunk_by(|one, next| one.partition == next.partition);
     let length = |some: &&[Outage]| some.iter().map(|outage| outage.length().0).sum::<u64>();
@@ -233,8 +235,7 @@ impl Why<'_> {
             });
         let recovered = nodes(&|_, fault| {
             fault.node().is_some_and(|node| {
-                let is_same =
-                    |it: &&crate::why::Fault| it.kind.is_slow() && it.kind.node() == Some(node);
+                let is_same = |it: &&Fault| it.kind.is_slow() && it.kind.node() == Some(node);
                 let later = (phase.to, phase.to + AFTER);
                 fault.is_slow()
                     && self

@@ -188,7 +188,8 @@ pub(super) fn small_isr(writer: &StoryWriter, cause: &RootCause) -> Option<Strin
     let stage = cause.stage.as_ref()?;
     let leader = writer.names().node(cause.evidence.elected()?);
     let them = t.them(&records(writer, cause));
-    Some(t.small_isr(&value(&stage.setting?), &list(&stage.others), &leader, &them))
+    let minimum = stage.setting.filter(|it| it.key != "acks")?;
+    Some(t.small_isr(&value(&minimum), &list(&stage.others), &leader, &them))
 }
 
 pub(super) fn no_idempotence(writer: &StoryWriter, cause: &RootCause) -> Option<String> {

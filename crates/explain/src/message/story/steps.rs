@@ -87,7 +87,10 @@ impl StoryWriter<'_> {
             _ if shown.rest > 0 => Some(t.other_records(&count(shown.rest))),
             _ => Some(t.left_out(&count(shown.left_out))),
         };
-        let steps = shown.rows.iter().map(|row| self.step(row, shown.number(row)));
+        // The charts number only the phases of the first harm.
+        let is_first = kind == self.diagnosis.first_kind();
+        let steps =
+            shown.rows.iter().map(|row| self.step(row, shown.number(row).filter(|_| is_first)));
         Table { steps: steps.collect(), rest, left_out: shown.left_out }
     }
 

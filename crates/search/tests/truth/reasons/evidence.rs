@@ -3,7 +3,7 @@
 
 use super::super::phases::{agrees, reported};
 use super::{Witness, before};
-use highwater_explain::why::{Because, InGroup, InTransaction, Reason, Unclean};
+use highwater_explain::why::{Because, InGroup, InTransaction, Unclean};
 use highwater_protocol::config::{CommitMode, ProducerConfig};
 use highwater_protocol::group::Departure;
 use highwater_protocol::message::IsolationLevel;
