@@ -122,13 +122,13 @@ async fn chance_in(runner: &mut Runner, harm: &Harm, trials: &[Trial]) -> Option
 
 impl Causes {
     /// Runs the trials, with a pause after each moment of work.
-    pub(crate) async fn find(mut runner: Runner, harms: &Harms) -> Causes {
+    pub(crate) async fn find(runner: &mut Runner, harms: &Harms) -> Causes {
         let mut causes = Causes { faults: runner.faults().to_vec(), ..Causes::default() };
         let stated = Vec::from_iter(harms.stated().cloned());
         let Some(worst) = stated.first() else { return causes };
-        let trials = first_trials(&runner);
-        runner.run_ahead(&[trials.clone(), first_seeds(&runner, worst)].concat());
-        causes.found = find(&mut runner, &stated).await;
+        let trials = first_trials(runner);
+        runner.run_ahead(&[trials.clone(), first_seeds(runner, worst)].concat());
+        causes.found = find(runner, &stated).await;
         for fault in causes.found.bystanders.clone() {
             let without = runner.harms(&trials[fault]).await;
             if without.is_some_and(|without| is_worse(&without, harms)) {
@@ -136,9 +136,9 @@ impl Causes {
             }
         }
         if harms.is_stated(Kind::Diverged) {
-            causes.bug = diverging_bug(&mut runner).await;
+            causes.bug = diverging_bug(runner).await;
         }
-        match chance(&mut runner, worst).await {
+        match chance(runner, worst).await {
             Some(chance) => causes.chance = chance,
             None => causes.lacks_seeds = true,
         }

@@ -10,6 +10,7 @@ use highwater_trials::Runner;
 use crate::analysis::Analysis;
 use crate::causes::Causes;
 use crate::diagnosis::Diagnosis;
+use crate::luck::Luck;
 use crate::why::Why;
 
 /// It is made once for a run, and never changes. Every reason and every blamed fault comes from it.
@@ -19,6 +20,7 @@ pub struct Diagnosed {
     pub analysis: Rc<Analysis>,
     pub causes: Causes,
     pub diagnosis: Diagnosis,
+    pub luck: Option<Luck>,
 }
 
 impl Diagnosed {
@@ -78,9 +80,11 @@ impl Inquiry {
 
     /// Pauses after each moment of work.
     pub async fn diagnose(self) -> Diagnosed {
-        let Inquiry { analysis, runner } = self;
-        let causes = Causes::find(runner, &analysis.assessment.harms).await;
+        let Inquiry { analysis, mut runner } = self;
+        let causes = Causes::find(&mut runner, &analysis.assessment.harms).await;
+        let luck = Luck::find(&mut runner, &analysis).await;
+        drop(runner);
         let diagnosis = analysis.why_in_slices().await.with_causes(&causes).diagnose().await;
-        Diagnosed { analysis, causes, diagnosis }
+        Diagnosed { analysis, causes, diagnosis, luck }
     }
 }

@@ -28,6 +28,9 @@ pub mod why;
 pub mod diagnosis;
 
 mod analysis;
+
+mod luck;
+
 mod diagnosed;
 
 // Words, which select from all that.
@@ -43,6 +46,7 @@ pub mod sweep;
 pub use analysis::Analysis;
 pub use assessment::{Assessment, Part};
 pub use diagnosed::{Diagnosed, Inquiry};
+pub use luck::Luck;
 pub use rolling::Rolling;
 pub use unfinished::Unfinished;
 pub use verdict::Verdict;

@@ -10,6 +10,7 @@ pub mod groups;
 pub mod harms;
 pub mod headline;
 mod last_state;
+pub mod luck;
 pub mod rolling;
 mod scope;
 pub mod story;

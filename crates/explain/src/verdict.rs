@@ -5,7 +5,7 @@ use crate::assessment::{Assessment, Conclusion, Part};
 use crate::causes::Kind;
 use crate::figures::{count, list};
 use crate::message::story::{Story, StoryWriter};
-use crate::message::{Sentences, headline, join};
+use crate::message::{Sentences, headline, join, luck};
 use crate::why::Harmed;
 use crate::why::{self, What, Why};
 use crate::{Analysis, Diagnosed};
@@ -37,6 +37,10 @@ impl<'a> Verdict<'a> {
         Verdict { diagnosed, assessment, run, why: diagnosed.why(), sentences, story }
     }
 
+    pub fn lang(&self) -> Lang {
+        self.sentences.lang()
+    }
+
     pub fn why(&self) -> &Why<'a> {
         &self.why
     }
@@ -56,6 +60,8 @@ impl<'a> Verdict<'a> {
         // These are harms, and have their own lines.
         let has = |kind| story.further.iter().any(|further| further.kind == kind);
         all.retain(|remark| !remark.harm.is_some_and(has));
+        let offer = self.diagnosed.luck.as_ref().map(|it| luck::offer(it, self.sentences.names()));
+        all.extend(offer.map(|text| Remark::new(RemarkKind::Luck, text)));
         all
     }
 
@@ -221,6 +227,7 @@ pub enum RemarkKind {
     NotSimulated,
     Unfinished,
     WeakerTopic,
+    Luck,
 }
 
 /// The remarks on a run. Of several events of a kind, they name the longest or else the first.
@@ -274,6 +281,7 @@ pub fn remarks(
         skipped.into_iter().chain(untried).map(|text| Remark::new(RemarkKind::Unfinished, text));
     let weaker = crate::message::weaker::sentence(why.run(), assessment, names)
         .map(|text| Remark::new(RemarkKind::WeakerTopic, text));
+    let lucky = diagnosed.and_then(|known| luck::sentence(known, names));
     weaker
         .into_iter()
         .chain(events.into_iter().flatten())
@@ -281,5 +289,6 @@ pub fn remarks(
         .chain(more)
         .chain(omitted)
         .chain(open)
+        .chain(lucky.map(|text| Remark::new(RemarkKind::Luck, text)))
         .collect()
 }

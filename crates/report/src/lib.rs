@@ -16,6 +16,7 @@ pub mod expect;
 mod facts;
 mod groups;
 pub mod guarantee;
+mod luck;
 pub mod metrics;
 pub mod program;
 mod records;
@@ -32,6 +33,7 @@ pub(crate) use causes::CauseReport;
 pub use comparison::ComparisonReport;
 pub use diagnostic::{DiagnosticReport, PresetReport};
 pub(crate) use groups::ConsumerGroupReport;
+pub(crate) use luck::LuckReport;
 pub use metrics::MetricReport;
 pub use records::{Answer, AvailabilityReport, Fate};
 pub(crate) use records::{ElectionReport, LatencyReport, RecordsReport};
@@ -74,6 +76,9 @@ pub struct Report {
     pub causes: Vec<CauseReport>,
     /// If the run ends in the middle of a failure: `repairs`, `stuck` and `run_until_us`.
     pub unfinished: Option<UnfinishedReport>,
+    /// If the same faults do harm on another broker or at a nearby instant: `text`, `harm` and the
+    /// changed `lines`.
+    pub luck: Option<LuckReport>,
     /// Settings of the script that aren't simulated, although they could decide the result.
     pub not_simulated: Vec<String>,
     /// Replicas that hold different committed records for good: `topic`, `partition`, `brokers` and
@@ -401,6 +406,7 @@ impl Report {
             parts: PartsReport::new(verdict),
             causes: causes::causes(verdict),
             unfinished: unfinished.map(|open| UnfinishedReport::new(open, &names)),
+            luck: LuckReport::new(verdict.diagnosed, verdict.lang()),
             not_simulated: run.schedule().environment.omitted.not_simulated.clone(),
             diverged: verdict::divergences(run, &names),
             format: FORMAT,

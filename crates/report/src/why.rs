@@ -9,8 +9,8 @@ pub(crate) use kind::ExplanationKind;
 use phases::PhaseReport;
 use story::StoryReport;
 
-use crate::FORMAT;
 use crate::words::Language;
+use crate::{FORMAT, LuckReport};
 use highwater_explain::message::Sentences;
 use highwater_explain::message::story::StoryWriter;
 use highwater_explain::message::why::value;
@@ -40,6 +40,9 @@ pub struct WhyReport {
     phases: Vec<PhaseReport>,
     /// The short answer, as `highwater why` prints it.
     story: StoryReport,
+    /// If the same faults do harm on another broker or at a nearby instant: `text`, `harm` and the
+    /// changed `lines`.
+    luck: Option<LuckReport>,
 }
 
 /// Something that happened, and why.
@@ -120,6 +123,7 @@ impl WhyReport {
             explanations: subjects.iter().map(report).collect(),
             phases: PhaseReport::all(diagnosed, &sentences),
             story: StoryReport::new(diagnosed, &sentences),
+            luck: LuckReport::new(diagnosed, lang),
         }
     }
 }

@@ -10,6 +10,7 @@ mod found;
 mod green;
 mod groups;
 mod lives;
+mod luck;
 mod phases;
 mod reasons;
 mod records;

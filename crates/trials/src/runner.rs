@@ -1,11 +1,12 @@
 //! Runs the trials of one run, each once, within a budget.
 
-use crate::slices::advance_to;
-use crate::trial::{Original, Past, Trial, Tried};
+use crate::slices::{advance_to, finish};
+use crate::trial::{Original, Past, Trial, Tried, fixed_cost};
 use crate::{Fault, pool};
-use highwater_sim::ledger::harms::Harm;
+use highwater_protocol::{Micros, Time};
+use highwater_sim::ledger::harms::{self, Harm, Kind};
 use highwater_sim::pause::at_once;
-use highwater_sim::run::checkpoints;
+use highwater_sim::run::checkpoints::{self, Checkpoints};
 use highwater_sim::waits::{Outage, Phase, Replay};
 use highwater_sim::{BYTES_MAX, EVENTS_MAX, Recording, Run, Schedule};
 use std::cell::Cell;
@@ -18,10 +19,15 @@ use std::sync::atomic::{AtomicU64, Ordering};
 const BUDGET_RUNS: u64 = 10;
 const BUDGET_LEAST: u64 = 10_000_000;
 
+/// Trials with other actions share the run until so long before their first difference.
+const LEAD: Micros = Micros::from_secs(2);
+
 pub struct Runner {
     original: Original,
     harms: Arc<[Harm]>,
     past: Past,
+    /// For trials with other actions. Unlike `past`, it doesn't depend on the threads.
+    start: Checkpoints,
     /// How many trials fit into memory beside the run, and how many run at a time.
     room: usize,
     threads: usize,
@@ -42,6 +48,7 @@ impl Runner {
             original: Original::new(run, faults, harms),
             harms: harms.into(),
             past: Past::default(),
+            start: Checkpoints::default(),
             room: (BYTES_MAX.saturating_sub(bytes) / of_thread) as usize,
             threads: 1,
             budget: (run.events() * BUDGET_RUNS).clamp(BUDGET_LEAST, EVENTS_MAX),
@@ -54,6 +61,15 @@ impl Runner {
     /// Lowers the budget to this many events.
     pub fn limit(&mut self, events: u64) {
         self.budget = self.budget.min(events);
+    }
+
+    /// Lowers what is left of the budget to this many events.
+    pub fn limit_rest(&mut self, events: u64) {
+        self.limit(self.spent.get() + events);
+    }
+
+    pub fn has_budget(&self) -> bool {
+        self.left() > 0 && self.room > 0
     }
 
     /// Lets [`Runner::run_ahead`] use so many threads, as far as their trials fit into memory.
@@ -133,6 +149,36 @@ impl Runner {
         let harms = self.spend(tried.cost).and(tried.harms)?;
         self.known.push((Trial { question: tried.question, ..trial.clone() }, Arc::clone(&harms)));
         Some(harms)
+    }
+
+    /// The whole run of a schedule with other actions. `None` if it has no harm that `counts` by
+    /// `time`, or if the budget runs out.
+    pub async fn run_if_harmful(
+        &mut self,
+        schedule: Schedule,
+        time: Time,
+        counts: &dyn Fn(Kind) -> bool,
+    ) -> Option<Run> {
+        let shared = Time(self.schedule().first_difference(&schedule).0.saturating_sub(LEAD.0));
+        let time = time.min(schedule.end);
+        let resumed = self.start.resume(&schedule, time);
+        let is_first = resumed.is_none();
+        let mut run = resumed
+            .unwrap_or_else(|| Run::recording(schedule, Recording::History).without_snapshots());
+        let before = run.events();
+        run.limit(before + self.left(), BYTES_MAX);
+        if is_first && shared > Time::ZERO {
+            advance_to(&mut run, shared).await;
+            self.start.keep(&run);
+        }
+        advance_to(&mut run, time).await;
+        let harms = harms::of(&run, &run.ledger_of_harms().await);
+        let is_harmful = harms.iter().any(|harm| counts(harm.kind));
+        if is_harmful {
+            finish(&mut run).await;
+        }
+        self.spend(run.events() - before + fixed_cost(&run))?;
+        (is_harmful && !run.is_cut_short()).then_some(run)
     }
 
     /// The phases of all outages that a trial gives the same client in the same partition.

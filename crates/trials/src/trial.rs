@@ -12,7 +12,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// What it costs to copy a run and to read its harms, in events.
-fn fixed_cost(run: &Run) -> u64 {
+pub(crate) fn fixed_cost(run: &Run) -> u64 {
     (100 * run.history().partitions.len() + run.schedule().actions.len()) as u64
 }
 

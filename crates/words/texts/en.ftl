@@ -7657,6 +7657,30 @@ last-keep-longer = keep records for longer than group { $group } can be away, su
 last-start-earliest = set auto.offset.reset=earliest if group { $group } needs those records
 last-isr = the ISR is { $isr }
 
+## Where a run was lucky
+
+luck-lucky = This run was lucky.
+luck-lucky-with = This run was lucky: { $layout }.
+luck-not-worse = It could have been worse: { $layout }.
+# $partition, $broker
+luck-only-replica = { $partition } has only one replica, on { $broker }
+luck-weak-acks = acks={ $acks } doesn't wait for followers
+# $other, $broker, $harm
+luck-other-broker = In a trial that hit { $other } instead of { $broker }, { $harm }.
+luck-faults =
+    { $count ->
+        [one] the same fault
+       *[other] the same faults
+    }
+# $faults, $length, $harm
+luck-earlier = In a trial with { $faults } { $length } earlier, { $harm }.
+# $faults, $length, $harm
+luck-later = In a trial with { $faults } { $length } later, { $harm }.
+luck-offer = To see that run, write { $lines }.
+# $line, $number
+luck-line = `{ $line }` in line { $number }
+luck-button = Show that run
+
 ## What absorbed a fault in a run without harm
 
 absorbed-no-replica = { $nodes } had no replica of your topics.

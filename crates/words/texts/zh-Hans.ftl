@@ -5418,6 +5418,21 @@ last-keep-longer = 让消息的保留时间长于消费者组 { $group } 可能�
 last-start-earliest = 如果消费者组 { $group } 需要这些消息，就设置 auto.offset.reset=earliest
 last-isr = ISR 为 { $isr }
 
+## Where a run was lucky
+
+luck-lucky = 这次是运气好。
+luck-lucky-with = 这次是运气好：{ $layout }。
+luck-not-worse = 情况本可能更糟：{ $layout }。
+luck-only-replica = { $partition } 只有一个副本，在 { $broker } 上
+luck-weak-acks = acks={ $acks } 不等待 follower
+luck-other-broker = 试着把故障从 { $broker } 换到 { $other }，结果是：{ $harm }。
+luck-faults = 同样的故障
+luck-earlier = 试着把{ $faults }提前 { $length }，结果是：{ $harm }。
+luck-later = 试着把{ $faults }推迟 { $length }，结果是：{ $harm }。
+luck-offer = 要查看那次运行，请把{ $lines }。
+luck-line = 第 { $number } 行改为 `{ $line }`
+luck-button = 查看那次运行
+
 ## What absorbed a fault in a run without harm
 
 absorbed-no-replica = { $nodes } 上没有这些主题的副本。

@@ -5418,6 +5418,21 @@ last-keep-longer = 讓訊息的保留時間長於消費者群組 { $group } 可�
 last-start-earliest = 如果消費者群組 { $group } 需要這些訊息，就設定 auto.offset.reset=earliest
 last-isr = ISR 為 { $isr }
 
+## Where a run was lucky
+
+luck-lucky = 這次是運氣好。
+luck-lucky-with = 這次是運氣好：{ $layout }。
+luck-not-worse = 情況原本可能更糟：{ $layout }。
+luck-only-replica = { $partition } 只有一個副本，在 { $broker } 上
+luck-weak-acks = acks={ $acks } 不等待 follower
+luck-other-broker = 試著把故障從 { $broker } 換到 { $other }，結果是：{ $harm }。
+luck-faults = 同樣的故障
+luck-earlier = 試著把{ $faults }提前 { $length }，結果是：{ $harm }。
+luck-later = 試著把{ $faults }延後 { $length }，結果是：{ $harm }。
+luck-offer = 要查看那次執行，請把{ $lines }。
+luck-line = 第 { $number } 行改成 `{ $line }`
+luck-button = 查看那次執行
+
 ## What absorbed a fault in a run without harm
 
 absorbed-no-replica = { $nodes } 上沒有這些 topic 的副本。

@@ -318,6 +318,7 @@ impl State {
             Msg::Learn(msg) => self.take_lesson(msg),
             Msg::Try(harm, script) => self.try_variant(harm, &script),
             Msg::RunOn => self.run_on(),
+            Msg::TryUnlucky => self.try_unlucky(),
             Msg::Advise => self.advise(),
             Msg::Pin(pinned) => self.pin(pinned),
             Msg::Revert => self.revert(),

@@ -32,6 +32,8 @@ pub enum Msg {
     Try(usize, String),
     /// Make a run that ends in the middle of a failure longer, and repair what it waits for.
     RunOn,
+    /// Move the faults to where a trial has shown that they do harm.
+    TryUnlucky,
     /// Keep the run shown, to compare later ones with it; `false` ends the comparison.
     Pin(bool),
     /// Go back to the script of the earlier run.
@@ -535,6 +537,7 @@ impl Msg {
                 | Msg::Build(_)
                 | Msg::KeepGoing
                 | Msg::RunOn
+                | Msg::TryUnlucky
                 | Msg::Correct(_)
                 | Msg::ChangeFault(_, FaultChange::Remove)
                 | Msg::Own(Own::Delete(_) | Own::Restore | Own::Settle(_))

@@ -78,7 +78,7 @@ pub(super) fn sign(tone: &str) -> &'static str {
 }
 
 pub(crate) fn remarks(ui: &Ui, verdict: &VerdictView) -> Html {
-    html! {
+    let others = html! {
         if !verdict.remarks.is_empty() {
             <p class="remarks" data-testid="remarks">
                 { prose(&verdict.remarks.join(" ")) }{ " " }
@@ -88,6 +88,18 @@ pub(crate) fn remarks(ui: &Ui, verdict: &VerdictView) -> Html {
                 }
             </p>
         }
+    };
+    html! {
+        <>
+            { others }
+            if let Some([remark, words, lines]) = &verdict.luck {
+                <p class="remarks" data-testid="luck">
+                    { prose(remark) }{ " " }
+                    <button class="link" onclick={once(ui, Msg::TryUnlucky)} title={lines.clone()}
+                        data-testid="try-unlucky">{ words }</button>
+                </p>
+            }
+        </>
     }
 }
 

@@ -6,6 +6,7 @@ mod diagnosis;
 mod harms;
 mod language;
 mod limits;
+mod luck;
 mod mechanisms;
 mod readers;
 mod records;

@@ -82,7 +82,8 @@ impl Snapshot<'_> {
         let open = done.assessment.unfinished.as_ref().filter(|_| !in_lesson);
         let warning =
             open.filter(|it| it.is_stuck && it.can_lose).map(|_| x.repair_can_lose.into());
-        let remarks = done.remarks(self.lang);
+        let mut remarks = done.remarks(self.lang);
+        let lucky = remarks.extract_if(.., |own| own.kind == RemarkKind::Luck).next();
         let is_limited = remarks.iter().any(|own| own.kind == RemarkKind::NotSimulated);
         let can_follow_story = done.assessment.tone() == Tone::Bad
             || remarks.len() == 1 && done.assessment.ends_with_only_faults();
@@ -108,6 +109,7 @@ impl Snapshot<'_> {
             remarks: remarks.into_iter().map(|own| own.text).chain(warning).collect(),
             needs_remarks: is_limited || !has_story || !can_follow_story,
             run_on: open.map(run_on),
+            luck: lucky.filter(|_| !in_lesson).and_then(|remark| self.luck(remark.text)),
             restarts: done.restarts(self.lang),
             groups: groups::lines(done, self.lang),
             violated: done.violated(),
@@ -118,6 +120,12 @@ impl Snapshot<'_> {
             },
             edited,
         }))
+    }
+
+    fn luck(&self, remark: String) -> Option<[String; 3]> {
+        let lines = &self.done.diagnosed()?.luck.as_ref()?.lines;
+        let lines = Vec::from_iter(lines.iter().map(|(_, line)| line.as_str()));
+        Some([remark, texts(self.lang).luck.button.to_owned(), lines.join("\n")])
     }
 
     fn shares(&self) -> Vec<(String, u64)> {

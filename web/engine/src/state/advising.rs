@@ -179,6 +179,15 @@ impl State {
         }
     }
 
+    /// Moves the faults to where they do harm, and keeps the lucky run for comparison.
+    pub(super) fn try_unlucky(&mut self) {
+        let Some(done) = self.done.clone().filter(|it| it.script == *self.text) else { return };
+        if let Some(luck) = done.diagnosed().and_then(|it| it.luck.as_ref()) {
+            self.keep_as_earlier();
+            self.change_to(&luck.script);
+        }
+    }
+
     /// Makes the script's run long enough to show how its failure ends.
     pub(super) fn run_on(&mut self) {
         let Some(done) = self.done.clone().filter(|_| !self.is_stale()) else { return };

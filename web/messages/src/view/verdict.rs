@@ -33,6 +33,9 @@ pub struct VerdictView {
     /// If the run ends in the middle of a failure: the words of the button that runs on, and what
     /// it writes.
     pub run_on: Option<[String; 2]>,
+    /// If the run was lucky: the remark, the words of the button that shows the harm, and what it
+    /// writes.
+    pub luck: Option<[String; 3]>,
     /// What rolling restarts did to writes, a line each.
     pub restarts: Vec<String>,
     /// What each consumer group did, a line each.

@@ -197,7 +197,7 @@ impl Dice {
     fn control(&mut self, reader: &mut Reader) -> Option<Msg> {
         let time = Time(self.below(100) * 100_000);
         match self.below(16) {
-            0 => self.one([Msg::Undo, Msg::Redo, Msg::RunOn]),
+            0 => self.one([Msg::Undo, Msg::Redo, Msg::RunOn, Msg::TryUnlucky]),
             1 => Some(Msg::Seek(time)),
             2 => self.one(reader.0.suggestions()).map(|it| it.msg),
             3 => match reader.view(Query::Release) {
