@@ -2,7 +2,10 @@
 //! of Kafka and with other seeds.
 
 use crate::bug::Bug;
+use highwater_protocol::metadata::ConfigKey;
+use highwater_protocol::{PartitionId, order};
 use highwater_sim::ledger::harms::{Harm, Harms};
+use highwater_sim::{Action, Run, Schedule};
 use highwater_trials::causes::first_trials;
 use highwater_trials::causes::{Found, find};
 use highwater_trials::{Fault, Runner};
@@ -18,6 +21,9 @@ const SEEDS: u64 = 8;
 /// An amount that is this many times another one isn't about the same.
 const SPREAD: u64 = 2;
 
+/// Other timing alone can change an amount by one in so many.
+const SLIVER: u64 = 20;
+
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Causes {
     pub faults: Vec<Fault>,
@@ -25,6 +31,8 @@ pub struct Causes {
     pub found: Found,
     /// If replicas have diverged: the bug whose fix, with all earlier ones, prevents that.
     pub bug: Option<Bug>,
+    /// The harms that are no smaller in a partition if the settings forbid unclean elections.
+    pub(crate) without_unclean: Vec<(Kind, Option<PartitionId>)>,
     /// If the worst harm depends on the seed.
     pub chance: Option<Chance>,
     /// Whether the budget ran out among the seeds.
@@ -75,6 +83,48 @@ async fn diverging_bug(runner: &mut Runner) -> Option<Bug> {
     None
 }
 
+fn forbid_unclean(schedule: &mut Schedule) {
+    const KEY: ConfigKey = ConfigKey::UncleanLeaderElectionEnable;
+    schedule.controller_config.unclean_leader_election_enable = false;
+    schedule.brokers.iter_mut().for_each(|it| it.config.unclean_leader_election_enable = false);
+    schedule.topics.iter_mut().for_each(|it| it.configs.retain(|(key, _)| *key != KEY));
+    for timed in &mut schedule.actions {
+        match &mut timed.action {
+            Action::CreateTopic(spec) => spec.configs.retain(|(key, _)| *key != KEY),
+            Action::SetTopicConfig { key: KEY, value, .. }
+            | Action::SetClusterConfig { key: KEY, value } => *value = Some(0),
+            _ => {}
+        }
+    }
+}
+
+/// `None` if there is nothing to try, or if the budget runs out.
+async fn without_unclean(
+    runner: &mut Runner,
+    run: &Run,
+    harms: &Harms,
+) -> Option<Vec<(Kind, Option<PartitionId>)>> {
+    let mut changes = run.history().partitions.iter().flat_map(|it| it.changes.array_windows());
+    let has_unclean = changes
+        .any(|[before, after]| after.2.registration.is_elected_uncleanly(&before.2.registration));
+    let of_records = Vec::from_iter(harms.iter().filter(|harm| !harm.kind.is_wait()));
+    (has_unclean && !of_records.is_empty()).then_some(())?;
+    let trial = runner.harms(&runner.changed(&forbid_unclean)).await?;
+    let mut remaining = Vec::new();
+    for harm in of_records {
+        let other = trial.iter().find(|other| other.kind == harm.kind);
+        for id in order::distinct(harm.parts.iter().map(|part| part.partition)) {
+            let share = |harm: &Harm| -> u64 {
+                harm.parts.iter().filter(|part| part.partition == id).map(|part| part.amount).sum()
+            };
+            if other.map_or(0, share) >= share(harm) - share(harm) / SLIVER {
+                remaining.push((harm.kind, id));
+            }
+        }
+    }
+    Some(remaining)
+}
+
 fn later_seed(runner: &Runner, step: u64, question: Question) -> Trial {
     Trial {
         question,
@@ -122,7 +172,7 @@ async fn chance_in(runner: &mut Runner, harm: &Harm, trials: &[Trial]) -> Option
 
 impl Causes {
     /// Runs the trials, with a pause after each moment of work.
-    pub(crate) async fn find(runner: &mut Runner, harms: &Harms) -> Causes {
+    pub(crate) async fn find(runner: &mut Runner, run: &Run, harms: &Harms) -> Causes {
         let mut causes = Causes { faults: runner.faults().to_vec(), ..Causes::default() };
         let stated = Vec::from_iter(harms.stated().cloned());
         let Some(worst) = stated.first() else { return causes };
@@ -138,6 +188,7 @@ impl Causes {
         if harms.is_stated(Kind::Diverged) {
             causes.bug = diverging_bug(runner).await;
         }
+        causes.without_unclean = without_unclean(runner, run, harms).await.unwrap_or_default();
         match chance(runner, worst).await {
             Some(chance) => causes.chance = chance,
             None => causes.lacks_seeds = true,

@@ -81,7 +81,7 @@ impl Inquiry {
     /// Pauses after each moment of work.
     pub async fn diagnose(self) -> Diagnosed {
         let Inquiry { analysis, mut runner } = self;
-        let causes = Causes::find(&mut runner, &analysis.assessment.harms).await;
+        let causes = Causes::find(&mut runner, &analysis.run, &analysis.assessment.harms).await;
         let luck = Luck::find(&mut runner, &analysis).await;
         drop(runner);
         let diagnosis = analysis.why_in_slices().await.with_causes(&causes).diagnose().await;

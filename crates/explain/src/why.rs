@@ -230,7 +230,7 @@ impl<'a> Why<'a> {
     /// What the history shows, whether or not a harm needed all of it.
     pub(crate) fn explain_from_history(&self, subject: &Subject) -> Explanation {
         let mut reasons = distinct(self.reasons(subject));
-
+        self.drop_needless_unclean(subject, &mut reasons);
         let omitted = &self.run.schedule().environment.omitted;
         for settings in reasons.iter_mut().map(|reason| &mut reason.settings) {
             settings.retain(|setting| !omitted.not_in_release.contains(&setting.key));

@@ -6977,6 +6977,7 @@ reason-disk-lost =
        *[other] { $brokers } lost { $what } with their disks.
     }
 reason-only-replica = There was no other replica.
+reason-emptied = The only replica, on { $broker }, was emptied.
 reason-then-elected = Then { $broker } became leader, and its log is the one that counts.
 reason-isr-was = The ISR had shrunk to { $isr }.
 # $broker, $acks

@@ -5104,6 +5104,7 @@ reason-longer-log = { $broker } 的消息更多，但在副本分配中排在后
 reason-unflushed = { $what }还没刷盘，{ $brokers } 就断电了。
 reason-disk-lost = { $brokers } 的磁盘数据没了，{ $what }随之丢失。
 reason-only-replica = 没有别的副本。
+reason-emptied = 唯一的副本在 { $broker } 上，已被清空。
 reason-then-elected = 随后 { $broker } 成为 leader，一切以它的日志为准。
 reason-isr-was = 当时 ISR 已缩小到 { $isr }。
 reason-deposed = { $broker } 不知道自己已不是 leader，还在接受写入（{ $acks }），生产者也没有收到任何错误。

@@ -5104,6 +5104,7 @@ reason-longer-log = { $broker } 的訊息更多，但在副本分配中排在後
 reason-unflushed = { $what }還沒 flush 到磁碟，{ $brokers } 就斷電了。
 reason-disk-lost = { $brokers } 的磁碟資料沒了，{ $what }隨之遺失。
 reason-only-replica = 沒有別的副本。
+reason-emptied = 唯一的副本在 { $broker } 上，已被清空。
 reason-then-elected = 隨後 { $broker } 成為 leader，一切以它的日誌為準。
 reason-isr-was = 當時 ISR 已縮小到 { $isr }。
 reason-deposed = { $broker } 不知道自己已不是 leader，還在接受寫入（{ $acks }），生產者也沒有收到任何錯誤。

@@ -17,6 +17,7 @@ mod stories;
 mod topics;
 mod transactions;
 mod two_lines;
+mod unclean;
 
 use crate::tool::highwater;
 use serde_json::Value;

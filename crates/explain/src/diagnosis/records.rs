@@ -211,6 +211,7 @@ impl<'a> Why<'a> {
         }
         let election = self.deciding_election(subject, &reasons);
         reasons.extend(election.iter().flat_map(|change| self.unclean_behind(change)));
+        self.drop_needless_unclean(subject, &mut reasons);
         let stages = match (kind, self.records(subject)) {
             (Some(Kind::Failed), _) => self.life(Kind::Failed),
             (Some(kind), Some(records)) => {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use highwater_protocol::{Time, order};
 use highwater_sim::ledger::Interval;
 
-use super::{Explanation, Fault, Reason, Subject, Why};
+use super::{Because, Explanation, Fault, Reason, Subject, Unclean, Why};
 use crate::causes::{Causes, Faults, Piece};
 
 /// Maximum number of a roll's last steps to name.
@@ -31,6 +31,16 @@ impl Why<'_> {
             .map(|it| it.0.into())
             .or(client)
             .is_none_or(|it| it == usize::from(index))
+    }
+
+    /// The setting that allows unclean elections is no reason for a harm that remains without it.
+    pub(crate) fn drop_needless_unclean(&self, subject: &Subject, reasons: &mut Vec<Reason>) {
+        let Some((causes, harmed)) = self.causes().zip(subject.what.harm()) else { return };
+        if causes.without_unclean.contains(&(harmed.kind, subject.partition)) {
+            reasons.retain(|reason| {
+                !matches!(reason.because, Because::UncleanAllowed { by: Unclean::Setting, .. })
+            });
+        }
     }
 
     /// `None` if no trial was about the subject.

@@ -29,11 +29,19 @@ pub(super) fn reset(writer: &StoryWriter, cause: &RootCause) -> Words {
         } else {
             t.out_of_range(who, &policy?)
         };
-        return Some(vec![text]);
+        return sentences([emptied(writer, cause), Some(text)]);
     };
     let pace = subject.what.group().and_then(|group| too_slow(writer, group));
     let rest = (policy.as_deref() == Some("latest")).then(|| t.latest.to_owned());
     Some([t.retention(&writer.setting(limit), who)].into_iter().chain(pace.or(rest)).collect())
+}
+
+fn emptied(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
+    let [only] = &writer.run().history().partition(cause.partition?)?.replicas[..] else {
+        return None;
+    };
+    cause.evidence.fault(|kind| kind == FaultKind::Wiped(only.broker))?;
+    Some(writer.reasons().emptied(&writer.names().node(only.broker)))
 }
 
 pub(super) fn member_removed(writer: &StoryWriter, cause: &RootCause) -> Words {
