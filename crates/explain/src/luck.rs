@@ -6,7 +6,7 @@ mod variation;
 
 use highwater_protocol::{Acks, NodeId, PartitionId, Time};
 use highwater_scenario::compile;
-use highwater_sim::ledger::harms::{Harm, Impact, Kind, Owner, Rank};
+use highwater_sim::ledger::harms::{Harm, Impact, Kind, Owner, Part, Rank};
 use highwater_sim::{PartitionHistory, Run};
 use highwater_trials::Runner;
 
@@ -38,8 +38,8 @@ pub struct Luck {
 pub(crate) enum Layout {
     /// The other broker has the only replica of a partition that the harmed client needs.
     OnlyReplica(PartitionId),
-    /// The producer that lost records doesn't wait for followers.
-    WeakAcks(Acks),
+    /// Every lost record was written with `acks=1`.
+    WeakAcks,
 }
 
 /// The worst is the least.
@@ -107,25 +107,35 @@ impl Luck {
 
 impl Layout {
     fn of(run: &Run, variation: Variation, impact: &Impact, harm: &Harm) -> Option<Layout> {
-        let (history, owner) = (run.history(), usize::from(impact.of));
-        let weak_acks = || {
-            let producers = &run.schedule().producers;
-            let acks = producers.get(owner).filter(|_| harm.kind == Kind::Lost)?.config.acks;
-            let is_of_all = harm.parts.iter().all(|part| {
-                producers.get(usize::from(part.of)).is_some_and(|it| it.config.acks == acks)
-            });
-            (is_of_all && acks == Acks::Leader).then_some(Layout::WeakAcks(acks))
-        };
-        let Variation::Broker { to, .. } = variation else { return weak_acks() };
-        let group = history.groups.get(owner).filter(|_| harm.kind.owner() == Owner::Group);
+        let Variation::Broker { to, .. } = variation else { return Layout::weak_acks(run, harm) };
         let harmed = harm.parts.iter().filter(|part| part.of == impact.of);
-        let harmed = harmed.filter_map(|part| part.partition);
         // Commits need only the group's own partition.
         let harmed = harmed.filter(|_| harm.kind != Kind::CommitsStuck);
-        let mut needed = harmed.chain(group.and_then(|group| group.offsets_partition));
+        let mut needed = harmed.filter_map(|part| part.partition).chain(coordinating(run, impact));
         needed
-            .find(|id| history.partition(*id).is_some_and(|it| is_only_on(it, to)))
+            .find(|id| run.history().partition(*id).is_some_and(|it| is_only_on(it, to)))
             .map(Layout::OnlyReplica)
+    }
+
+    fn weak_acks(run: &Run, harm: &Harm) -> Option<Layout> {
+        let is_weak = |part: &Part| {
+            let producer = run.schedule().producers.get(usize::from(part.of));
+            producer.is_some_and(|it| it.config.acks == Acks::Leader)
+        };
+        (harm.kind == Kind::Lost && harm.parts.iter().all(is_weak)).then_some(Layout::WeakAcks)
+    }
+}
+
+/// The internal partition that has the harmed group, or the harmed producer's transactions.
+fn coordinating(run: &Run, impact: &Impact) -> Option<PartitionId> {
+    let owner = usize::from(impact.of);
+    match impact.kind.owner() {
+        Owner::Group => run.history().groups.get(owner)?.offsets_partition,
+        Owner::Producer => {
+            let id = run.schedule().producers.get(owner)?.config.transactional_id?;
+            run.history().transactions.get(usize::from(id))?.partition
+        }
+        Owner::Consumer | Owner::Partition => None,
     }
 }
 

@@ -7665,7 +7665,7 @@ luck-lucky-with = This run was lucky: { $layout }.
 luck-not-worse = It could have been worse: { $layout }.
 # $partition, $broker
 luck-only-replica = { $partition } has only one replica, on { $broker }
-luck-weak-acks = acks={ $acks } doesn't wait for followers
+luck-weak-acks = acks=1 doesn't wait for followers
 # $other, $broker, $harm
 luck-other-broker = In a trial that hit { $other } instead of { $broker }, { $harm }.
 luck-faults =

@@ -5425,7 +5425,7 @@ luck-lucky = 这次是运气好。
 luck-lucky-with = 这次是运气好：{ $layout }。
 luck-not-worse = 情况本可能更糟：{ $layout }。
 luck-only-replica = { $partition } 只有一个副本，在 { $broker } 上
-luck-weak-acks = acks={ $acks } 不等待 follower
+luck-weak-acks = acks=1 不等待 follower
 luck-other-broker = 试着把故障从 { $broker } 换到 { $other }，结果是：{ $harm }。
 luck-faults = 同样的故障
 luck-earlier = 试着把{ $faults }提前 { $length }，结果是：{ $harm }。

@@ -5425,7 +5425,7 @@ luck-lucky = 這次是運氣好。
 luck-lucky-with = 這次是運氣好：{ $layout }。
 luck-not-worse = 情況原本可能更糟：{ $layout }。
 luck-only-replica = { $partition } 只有一個副本，在 { $broker } 上
-luck-weak-acks = acks={ $acks } 不等待 follower
+luck-weak-acks = acks=1 不等待 follower
 luck-other-broker = 試著把故障從 { $broker } 換到 { $other }，結果是：{ $harm }。
 luck-faults = 同樣的故障
 luck-earlier = 試著把{ $faults }提前 { $length }，結果是：{ $harm }。

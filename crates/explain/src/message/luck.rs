@@ -23,7 +23,7 @@ pub fn sentence(diagnosed: &Diagnosed, names: &Names) -> Option<String> {
         (Some(Layout::OnlyReplica(id)), Variation::Broker { to, .. }) => {
             t.only_replica(names.partition(id), &names.node(to))
         }
-        (Some(Layout::WeakAcks(acks)), _) => t.weak_acks(&acks.to_string()),
+        (Some(Layout::WeakAcks), _) => t.weak_acks.to_owned(),
         _ if luck.is_ordinary => return Some(trial.clone()),
         _ => return Some(join(t.lucky, trial)),
     };

@@ -54,6 +54,22 @@ fn a_single_replica_of_the_offsets_is_named() {
 }
 
 #[test]
+fn a_single_replica_of_the_transactions_is_named() {
+    let script = |broker| {
+        format!(
+            "brokers 1..3 transaction.state.log.replication.factor=1 transaction.state.log.min.isr=1
+            topic t replicas=[1,2,3]
+            producer p rate=5/s transactional.id=x
+            at 10s stop broker {broker}
+            run 60s"
+        )
+    };
+    let texts = [1, 2, 3].map(|broker| luck("run", &script(broker))["text"].to_string());
+    let named = texts.iter().filter(|text| text.contains("lucky: __transaction_state/"));
+    assert_eq!(named.count(), 2, "{texts:#?}");
+}
+
+#[test]
 fn a_group_can_be_lucky_beside_a_failover() {
     ask("why", &with_one_coordinator("at 10s crash broker 1"))
         .says(&["It could have been worse: __consumer_offsets/32 has only one replica"]);
