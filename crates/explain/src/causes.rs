@@ -203,7 +203,7 @@ impl Causes {
     /// The script's lines of these faults, ascending.
     pub fn lines(&self, faults: &Faults) -> Vec<u32> {
         let mut lines: Vec<u32> = faults.iter().map(|fault| self.faults[*fault].line).collect();
-        highwater_protocol::order::sort(&mut lines);
+        order::sort(&mut lines);
         lines
     }
 

@@ -15,7 +15,7 @@ use crate::assessment::{Assessment, StatedHarm};
 pub(crate) use variation::Variation;
 
 /// These trials get so many times the events of the run, but at least so many events.
-const BUDGET_RUNS: u64 = 3;
+const BUDGET_RUNS: u64 = 2;
 const BUDGET_LEAST: u64 = 300_000;
 
 /// The worst trial, and the script that repeats it.

@@ -1,6 +1,6 @@
 //! The script that a lucky run offers has the harm that the remark states.
 
-use crate::{Case, Claims, for_generated, scripts};
+use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::message::{Names, luck};
 use highwater_explain::{Diagnosed, Verdict};
 use highwater_scenario::Lang;

@@ -181,7 +181,8 @@ fn the_remedy_is_for_the_partition_in_the_chain() {
         producer p rate=5/s
         consumer c group.id=g commit=after";
     let stalls = (1..=3).map(|id| format!("{script}\nat 12s stop broker {id} for 25s\nrun 50s"));
-    let stalls: Vec<String> = stalls.filter(|it| ask("why", it).0.contains("stalled")).collect();
+    let stalls: Vec<String> =
+        stalls.filter(|it| ask("why", it).0.starts_with("Group g stalled")).collect();
     answers(&stalls[0], "__consumer_offsets/0 has only one replica", "Give __consumer_offsets 3");
 }
 

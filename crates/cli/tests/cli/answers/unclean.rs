@@ -32,7 +32,7 @@ fn an_election_that_loses_the_records_is_blamed() {
         topic jobs replicas=[1,2]
         producer feed acks=all rate=20/s
         at 10s stop broker 2
-        at 20s stop broker 1
+        at 20s crash broker 1
         at 28s start broker 2
         at 40s start broker 1
         run 70s";

@@ -40,8 +40,11 @@ fn emptied(writer: &StoryWriter, cause: &RootCause) -> Option<String> {
     let [only] = &writer.run().history().partition(cause.partition?)?.replicas[..] else {
         return None;
     };
-    cause.evidence.fault(|kind| kind == FaultKind::Wiped(only.broker))?;
-    Some(writer.reasons().emptied(&writer.names().node(only.broker)))
+    let is_empty = |reason: &Reason| {
+        matches!(reason.because, Because::Group(InGroup::ShorterLog { end: 0, .. }))
+    };
+    let is_emptied = cause.evidence.reasons.iter().any(is_empty);
+    is_emptied.then(|| writer.reasons().emptied(&writer.names().node(only.broker)))
 }
 
 pub(super) fn member_removed(writer: &StoryWriter, cause: &RootCause) -> Words {
