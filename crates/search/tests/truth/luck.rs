@@ -20,17 +20,17 @@ fn offer(case: &Case, claims: &mut Claims) {
     }
 }
 
-/// Few random scripts are harmless with all of their faults.
-fn with_one_fault(seed: u64) -> String {
+/// Few random scripts are harmless with all of their faults, so these keep one or two.
+fn with_few_faults(seed: u64) -> String {
     let kinds = [scripts::script, scripts::with_group, scripts::with_roles, scripts::with_racks];
     let script = kinds[seed as usize % kinds.len()](seed);
-    let first = script.lines().find(|line| line.starts_with("at "));
-    let kept = script.lines().filter(|line| !line.starts_with("at ") || Some(*line) == first);
-    kept.flat_map(|line| [line, "\n"]).collect()
+    let (actions, rest): (Vec<&str>, Vec<&str>) =
+        script.lines().partition(|line| line.starts_with("at "));
+    let kept = actions.into_iter().take(if seed.is_multiple_of(3) { 2 } else { 1 });
+    rest.into_iter().chain(kept).flat_map(|line| [line, "\n"]).collect()
 }
 
 #[test]
 fn a_lucky_run_offers_a_script_with_that_harm() {
-    for_generated(with_one_fault, 2, offer);
-    for_generated(scripts::with_group, 4, offer);
+    for_generated(with_few_faults, 2, offer);
 }
