@@ -77,7 +77,7 @@ pub struct Report {
     /// If the run ends in the middle of a failure: `repairs`, `stuck` and `run_until_us`.
     pub unfinished: Option<UnfinishedReport>,
     /// If the same faults do harm on another broker or at a nearby instant: `text`, `harm` and the
-    /// changed `lines`.
+    /// changed `lines`, each with its `line` and `text`.
     pub luck: Option<LuckReport>,
     /// Settings of the script that aren't simulated, although they could decide the result.
     pub not_simulated: Vec<String>,

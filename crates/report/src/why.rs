@@ -41,7 +41,7 @@ pub struct WhyReport {
     /// The short answer, as `highwater why` prints it.
     story: StoryReport,
     /// If the same faults do harm on another broker or at a nearby instant: `text`, `harm` and the
-    /// changed `lines`.
+    /// changed `lines`, each with its `line` and `text`.
     luck: Option<LuckReport>,
 }
 
