@@ -55,11 +55,7 @@ impl<'a> Verdict<'a> {
 
     /// What a reader must know besides the story.
     fn remarks(&self) -> Vec<Remark> {
-        let story = self.story();
         let mut all = remarks(self.diagnosed, Some(self.diagnosed), &self.sentences);
-        // These are harms, and have their own lines.
-        let has = |kind| story.further.iter().any(|further| further.kind == kind);
-        all.retain(|remark| !remark.harm.is_some_and(has));
         let offer = self.diagnosed.luck.as_ref().map(|it| luck::offer(it, self.sentences.names()));
         all.extend(offer.map(|text| Remark::new(RemarkKind::Luck, text)));
         all
@@ -69,7 +65,7 @@ impl<'a> Verdict<'a> {
     /// lacks the remarks that only keep a run from passing for a good one.
     pub fn ending(&self) -> Vec<String> {
         let story = self.story();
-        let remarks = remarks(self.diagnosed, Some(self.diagnosed), &self.sentences).into_iter();
+        let remarks = self.remarks().into_iter();
         let remarks = remarks.filter(|remark| !remark.is_minor || story.kind.is_none());
         story.notes.iter().cloned().chain(remarks.map(|remark| remark.text)).collect()
     }
@@ -94,7 +90,9 @@ impl<'a> Verdict<'a> {
             well.filter(|part| assessment.conclusions_on(*part).next().is_none())
                 .map(|part| headline::part_so_far(assessment, part, lang)),
         );
-        for remark in self.remarks() {
+        // A remark that is a harm has its line already.
+        let is_further = |kind| story.further.iter().any(|further| further.kind == kind);
+        for remark in self.remarks().into_iter().filter(|it| !it.harm.is_some_and(is_further)) {
             let place = if remark.kind == RemarkKind::WeakerTopic { 2 } else { lines.len() };
             lines.insert(place, remark.text);
         }
