@@ -10,6 +10,7 @@ mod luck;
 mod mechanisms;
 mod readers;
 mod records;
+mod rows;
 mod stalls;
 mod static_members;
 mod storage;

@@ -6,12 +6,12 @@ use super::{Answer, ask};
 use crate::tool::root;
 use serde_json::Value;
 
-fn script(name: &str) -> String {
+pub(super) fn script(name: &str) -> String {
     let path = root().join(format!("crates/cli/tests/cli/answers/scripts/{name}.hw"));
     std::fs::read_to_string(path).unwrap()
 }
 
-fn why(name: &str) -> Answer {
+pub(super) fn why(name: &str) -> Answer {
     ask("why", &script(name))
 }
 

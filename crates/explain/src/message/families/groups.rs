@@ -29,7 +29,7 @@ pub(super) fn reset(writer: &StoryWriter, cause: &RootCause) -> Words {
         } else {
             t.out_of_range(who, &policy?)
         };
-        return sentences([emptied(writer, cause), Some(text)]);
+        return Some(emptied(writer, cause).into_iter().chain([text]).collect());
     };
     let pace = subject.what.group().and_then(|group| too_slow(writer, group));
     let rest = (policy.as_deref() == Some("latest")).then(|| t.latest.to_owned());

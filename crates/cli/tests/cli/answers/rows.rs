@@ -1,0 +1,112 @@
+//! An answer has two lines, what each client saw, the rows of the largest harm, and the last state.
+//! No sentence joins parts of several rows.
+
+use super::ask;
+use super::diagnosis::{script, why};
+
+#[test]
+fn each_outage_has_the_rule_that_blocked_it() {
+    why("worked-example").begins(
+        "Writes stopped twice, for 17.9 s in all. No acknowledged record was lost.
+The leader, broker 1, was down, and no other was elected before its session expired.
+
+  1  5–13.5 s   Broker 2 was down but still in the ISR, so nothing could be committed.
+                Until its session expired (broker.session.timeout.ms, 9 s). The ISR became [1, 3].
+  2  25–33.8 s  The leader, broker 1, was down.
+                Until its session expired (broker.session.timeout.ms, 9 s). Broker 3 was elected, and the ISR became [3].
+     Shorter waits: 643 ms.
+
+At the end, broker 1 is down, and the ISR is [2, 3].
+",
+    );
+}
+
+#[test]
+fn every_harm_of_every_client_is_listed() {
+    why("zone-cut").says(&[
+        "Writes stopped for 60 s. No acknowledged record was lost.\n",
+        "Producer pay could reach only broker 1, which had been replaced as leader.\n",
+        "Producer pay   no writes for 60 s\n",
+        "Group ledger   stalled for 3 s; 99 records processed again; couldn't commit for 37 s\n",
+        "1  20–33 s  Broker 1 couldn't reach brokers 2 and 3, which were in the ISR, so nothing",
+        "Broker 2 was elected",
+        "2  33–80 s  Producer pay could reach only broker 1",
+        "Until the link was repaired.",
+    ]);
+    why("slow-then-down").says(&[
+        "Broker 3 was down but still in the ISR, and acks=all waits for every replica in the ISR.",
+        "Producer web    no writes for 9 s; slow writes for 15 s\n",
+        "Group billing   couldn't commit for 9.1 s\n",
+    ]);
+}
+
+#[test]
+fn a_loss_has_stages() {
+    why("last-replica-36").says(&[
+        "90 acknowledged records were lost, despite acks=all.\nOnly broker 1, the last ISR member",
+        "Producer bank   90 records lost; no writes for 43 s\n",
+        "18.2–20 s  Broker 1 acknowledged 90 records with the ISR [1, 2]",
+        "22 s       Broker 1 lost power before flushing 90 records.",
+        "47.3 s     Broker 1 became leader without 90 records.",
+        "62.3 s     Broker 2 truncated 90 records.",
+        "The number depends on chance: 8 seeds give 79 to 993.",
+    ]);
+}
+
+#[test]
+fn the_fault_the_rule_and_the_end_of_a_row_belong_together() {
+    ask("why --all", &script("last-replica-36")).says(&[
+        "Writes stopped for 43 s.",
+        "The ISR of ledger/0 was [1], but acks=all needed 2",
+        "The leader, broker 1, was without power.",
+        "ledger/0 had no leader",
+    ]);
+    why("offsets-one-replica").says(&[
+        "couldn't commit for at least 109 s",
+        "1  29.9–80 s",
+        "The only replica of __consumer_offsets/1 was on broker 3, which was down.",
+        "Until broker 3 was started.",
+        "2  82.3–127.3 s  Consumer app had come back as a new member",
+        "Until the old member's session expired (session.timeout.ms, 45 s).",
+    ]);
+    let all = ask("why --all", &script("offsets-one-replica"));
+    all.says(&["processed 357 records again.", "The only replica of", "couldn't commit its work"]);
+    all.lacks("No heartbeat of consumer app");
+}
+
+#[test]
+fn a_slowdown_names_the_rule_that_makes_clients_wait() {
+    why("move-to-slow-broker").says(&[
+        "Writes were slow for the last 96.6 s",
+        "\nBroker 4 had a slow disk (800 ms a write) but was in the ISR, and acks=all waits",
+        "slow writes for at least 96.6 s; no writes for 1.6 s",
+    ]);
+    why("slow-database").says(&[
+        "Group billing fell behind",
+        "\nConsumer billing could handle 2 records a second (500 ms each), while 20 arrived.\n",
+    ]);
+}
+
+#[test]
+fn the_rows_show_what_set_the_size_of_a_loss() {
+    why("fire-and-forget").says(&[
+        "\nProducer filebeat kept sending to broker 1, which had been replaced as leader. A machine",
+        "15–23.6 s  The leader, broker 1, was without power.",
+        "23.6–45 s  Producer filebeat kept sending to broker 1",
+    ]);
+}
+
+#[test]
+fn the_json_and_the_full_answer_have_the_same_rows() {
+    for name in ["worked-example", "zone-cut", "last-replica-36", "fire-and-forget"] {
+        let words = |text: &str| Vec::from_iter(text.split_whitespace()).join(" ");
+        let [short, full] = ["why", "why --all"].map(|it| words(&ask(it, &script(name)).0));
+        let json: serde_json::Value =
+            serde_json::from_str(&ask("why --json", &script(name)).0).unwrap();
+        let steps = json["story"]["steps"].as_array().unwrap();
+        assert!(steps.len() > 1, "{name}");
+        for text in steps.iter().map(|step| step["text"].as_str().unwrap()) {
+            assert!(short.contains(text) && full.contains(text), "{name}: {text}");
+        }
+    }
+}
