@@ -296,6 +296,7 @@ export const find = {
   link: (page, name) => page.getByRole("link", { name }),
   answer: (question, name) => question.getByRole("button", { name, exact: true }),
   firstAnswer: (page) => page.locator(by("bet")).getByRole("button").first(),
+  summaryOf: (details) => details.locator("summary"),
   storyStep: (story, hasText) => story.locator("li", { hasText }).locator("> button"),
   whyNext: button("What happened next"),
   whyPrevious: button("What happened before"),

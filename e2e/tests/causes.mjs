@@ -40,11 +40,22 @@ test("an outage's story stands beside the picture, and follows the clock", async
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n"));
   await page.locator(by("reason"), { hasText: "request.timeout.ms (30 s)" }).waitFor();
-  for (const [hasText, drawn] of [["the session of broker 1", /session/], ["a dead connection", /waits/]]) {
+  for (const [hasText, drawn] of [["was without power", /session/], ["closes no connections", /waits/]]) {
     await find.storyStep(page.locator(by("story")), hasText).click();
     await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
     await page.locator(`${by("flow")} text`, { hasText: drawn }).first().waitFor();
   }
+});
+
+test("the story lists what each client saw, and folds the rows of the other harms", async ({ page, url }) => {
+  await open(page, url + link(SCRIPT));
+  await page.locator(by("clients-saw"), { hasText: /39 records lost; no writes for/ }).waitFor();
+  const fold = page.locator(by("fold"), { hasText: "Writes stopped" });
+  const row = find.storyStep(fold, "The leader, broker 1, was down");
+  assert.equal(await row.isVisible(), false);
+  await find.summaryOf(fold).click();
+  await row.click();
+  await fold.locator("[aria-current]", { hasText: "The leader, broker 1, was down" }).waitFor();
 });
 
 test("after a normal failover the verdict says to change nothing", async ({ page, url }) => {

@@ -42,7 +42,7 @@ test("a phase has the same number in chart and story, and a click on either goes
     await page.mouse.click(x + width / 2, y + height / 2);
     await current(number);
   }
-  await find.storyStep(page.locator(by("story")), "Broker 1 crashed").click();
+  await find.storyStep(page.locator(by("story")), "broker 1, was down").click();
   await current("2");
 });
 

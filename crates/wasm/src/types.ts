@@ -165,6 +165,14 @@ export interface Change {
   cause: string;
 }
 
+/** A new line for a script. */
+export interface ChangedLine {
+  /** The number of the line that it replaces, from 1. */
+  line: number;
+  /** The new line. */
+  text: string;
+}
+
 /** A setting that was changed. */
 export interface ChangedSetting {
   /** Kafka's name of it, or the script's word for another change, such as `controllers`. */
@@ -766,6 +774,16 @@ export interface Link {
   url: string;
 }
 
+/** The harm that the same faults do on another broker, or at a nearby instant. */
+export interface Luck {
+  /** What was changed, and what happened then. */
+  text: string;
+  /** The kind of that harm, named as in `causes`. */
+  harm: string;
+  /** The lines to replace. With them and the same seed, the script has that harm. */
+  lines: ChangedLine[];
+}
+
 /** A member whose application got an error. */
 export interface MemberFailure {
   /** Name of the topic. */
@@ -1201,6 +1219,8 @@ export interface Report {
   causes: Cause[];
   /** If the run ends in the middle of a failure: `repairs`, `stuck` and `run_until_us`. */
   unfinished: Unfinished | null;
+  /** If the same faults do harm on another broker or at a nearby instant: `text`, `harm` and the changed `lines`, each with its `line` and `text`. */
+  luck: Luck | null;
   /** Settings of the script that aren't simulated, although they could decide the result. */
   not_simulated: string[];
   /** Replicas that hold different committed records for good: `topic`, `partition`, `brokers` and `offsets`. */
@@ -1493,6 +1513,14 @@ export interface State {
   zookeeper?: ZooKeeperState;
 }
 
+/** A client, or several that saw the same. */
+export interface StoryClient {
+  /** Its name in words. */
+  name: string;
+  /** Its harms in words, the worst first. */
+  saw: string;
+}
+
 /** What happened and why, in a few lines for people to read. */
 export interface Story {
   /** The worst harm, and who was spared. */
@@ -1501,17 +1529,19 @@ export interface Story {
   reason: string;
   /** The name of that setting, or `null`. */
   setting: string | null;
-  /** In order of time: at most six, unless each is a tenth of the harm. */
+  /** Every harm of each client: `name`, and what it `saw`. Empty if the headline says it all. */
+  clients: StoryClient[];
+  /** The rows of the worst harm, in order of time: at most six. */
   steps: StoryStep[];
   /** Each further harm with its reason, the worst first. */
   further: string[];
-  /** How much of the harm is chance, and which other faults would have done it. */
+  /** The sum of the other rows, how much of the harm is chance, and which other faults would have done it. */
   notes: string[];
-  /** How many events the steps had no room for. */
+  /** How many rows the steps had no room for. */
   left_out: number;
 }
 
-/** An obstacle with everyone whom it held up, or a step that decided. */
+/** A row: one phase of a wait, or one stage in the life of some records. */
 export interface StoryStep {
   /** When it began. */
   from_us: number;
@@ -1621,6 +1651,8 @@ export interface WhyReport {
   phases: Phase[];
   /** The short answer, as `highwater why` prints it. */
   story: Story;
+  /** If the same faults do harm on another broker or at a nearby instant: `text`, `harm` and the changed `lines`, each with its `line` and `text`. */
+  luck: Luck | null;
 }
 
 /** The labels of a figure's controls. */

@@ -17,7 +17,7 @@ pub(super) struct StoryReport {
     setting: Option<&'static str>,
     /// Every harm of each client: `name`, and what it `saw`. Empty if the headline says it all.
     clients: Vec<StoryClientReport>,
-    /// The rows of the worst harm, in order of time: at most six.
+    /// The rows of the worst harm, in order of time. The smallest of many are left out.
     steps: Vec<StoryStepReport>,
     /// Each further harm with its reason, the worst first.
     further: Vec<String>,
