@@ -1,15 +1,15 @@
-//! What if: which single change of a setting or of the cluster would have helped, found by running
-//! the same schedule with it, from the same seed; and what it would have cost.
+//! What if: which change of a setting, of the cluster or of its operation would have helped, found
+//! by running the same faults with it; and what it would have cost.
 //!
 //! [`Advisor`] works in slices: a page can go on with it between two frames. It tries the remedies
-//! that the table has for the roots of the harms, in their order. Where no single change helps, it
-//! tries pairs. A change that helps is tried with further seeds.
+//! of the harms' rules and faults, in the order of their `Tier`. Where no single setting helps,
+//! it tries the pairs that belong together. `lab` runs and judges each trial.
 
 mod advisor;
 mod change;
-mod conduct;
 mod effect;
 mod groups;
+mod lab;
 mod measures;
 mod merit;
 mod peers;
@@ -17,15 +17,15 @@ mod price;
 mod proof;
 mod racks;
 mod remedies;
+mod rewrite;
 mod settings;
 mod shape;
-mod storage;
 mod summary;
 mod upgrade;
 mod writer;
 
 pub use advisor::{Advisor, Work};
-pub(crate) use change::Burden;
+pub(crate) use change::{Burden, Tier};
 pub use change::{Change, Owner};
 use highwater_sim::ledger::DELAY;
 pub(crate) use price::GroupPrice;
@@ -119,6 +119,8 @@ pub struct Trial {
     /// more.
     pub weakens_durability: bool,
     pub burden: Burden,
+    /// What is worse with it in this run, but not with other seeds and timings.
+    accidents: Vec<crate::contrast::Measure>,
 }
 
 impl Trial {
@@ -141,7 +143,7 @@ pub struct Advice {
     pub before: Arc<Scorecards>,
     /// Single changes, in the order tried, those that weaken durability last.
     pub singles: Vec<Trial>,
-    /// Pairs of them that help fully, in the same order; tried if none of the singles does.
+    /// Pairs of settings that help more than any single one, in the same order.
     pub pairs: Vec<Trial>,
     /// Whether the limit of runs kept some from being tried.
     pub is_incomplete: bool,
@@ -153,7 +155,7 @@ impl Advice {
         self.harm.kind == Kind::Unfinished && self.before.throttled > 0
     }
 
-    /// The changes that help fully: single ones, or pairs if there is no such single one.
+    /// The changes that help fully.
     pub fn remedies(&self) -> impl Iterator<Item = &Trial> {
         self.singles.iter().chain(&self.pairs).filter(|trial| trial.helps == Helps::Fully)
     }

@@ -3,7 +3,6 @@
 use crate::common::diagnosed;
 use expect_test::expect_file;
 use highwater_explain::counterfactual::{Advice, AdviceWriter, Advisor, Change, Measure, Work};
-use highwater_protocol::Acks;
 use highwater_scenario::{Lang, Plan, presets};
 use highwater_sim::Run;
 use highwater_sim::ledger::harms::Scorecards;
@@ -94,21 +93,18 @@ fn weaker_durability_is_never_free() {
 
 fn is_remark(line: &str, advice: &Advice, texts: &highwater_words::AdviceTexts) -> bool {
     let no_single = texts.no_single(&highwater_words::count(advice.singles.len()));
-    [no_single.as_str(), texts.no_pair, texts.nothing_to_try, texts.incomplete].contains(&line)
+    [no_single.as_str(), texts.nothing_to_try, texts.incomplete].contains(&line)
 }
 
 /// The changes that the examples' advice tries and that weaken durability there.
 fn is_weaker(change: &Change, script: &str) -> bool {
     match change {
-        Change::Acks { acks, .. } => *acks != Acks::All,
-        Change::UncleanLeaderElection { enable, .. } => *enable,
-        Change::EligibleLeaderReplicas { on } => !on,
-
-        Change::Measure(measure) => matches!(measure, Measure::ElectByHand(_)),
-        Change::MinInsyncReplicas { value, .. } => {
-            script.contains(&format!("min.insync.replicas={}", value + 1)) || *value == 1
+        Change::Setting { key: "unclean.leader.election.enable", value, .. } => value == "true",
+        Change::Setting { key: "min.insync.replicas", value, .. } => {
+            let higher = value.parse::<u16>().unwrap() + 1;
+            script.contains(&format!("min.insync.replicas={higher}")) || value == "1"
         }
-        Change::Setting { key: "min.insync.replicas", value, .. } => value == "1",
+        Change::Measure(_) => change.setting().0 == "elect unclean",
         _ => false,
     }
 }
@@ -177,7 +173,7 @@ fn scripts_offered_do_what_they_say() {
                 let analysis = crate::common::finished(&trial.script);
                 let cards = analysis.assessment.scorecards();
                 assert_eq!(advice.harm.amount(cards), 0, "{}: {:?}", preset.id, trial.changes);
-                assert_eq!(Some(cards), trial.after.as_deref());
+                assert_eq!(Some(&cards.totals), trial.after.as_ref().map(|it| &it.totals));
             }
         }
     }

@@ -15,8 +15,8 @@ pub use repair::repaired;
 pub use replacement::{Replacement, replace};
 pub use settings::set_throttles;
 pub use settings::{
-    add_broker, add_rack, add_replica, drop_unclean_elections, restart_in_sync, set_controllers,
-    set_end, set_feature, set_on, set_on_cluster, set_on_consumer, set_on_producer, set_on_topic,
+    add_broker, add_rack, add_replica, drop_unclean_elections, set_controllers, set_end,
+    set_feature, set_on, set_on_cluster, set_on_consumer, set_on_producer, set_on_topic,
     set_replica_lag,
 };
 pub use timing::set_every;

@@ -220,7 +220,7 @@ impl<'a> Names<'a> {
         }
     }
 
-    fn link(&self, link: &LinkSpec) -> String {
+    pub fn link(&self, link: &LinkSpec) -> String {
         let arrow = if link.both { "<->" } else { "->" };
         format!("{} {arrow} {}", self.endpoint(link.from), self.endpoint(link.to))
     }

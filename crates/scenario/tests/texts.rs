@@ -150,7 +150,6 @@ fn edited(input: &str, what: &str) -> String {
         ["set_replica_lag", seconds] => edit::set_replica_lag(input, seconds),
         ["set_feature", key, value] => edit::set_feature(input, key, value),
         ["drop_unclean_elections"] => edit::drop_unclean_elections(input),
-        ["restart_in_sync"] => edit::restart_in_sync(input),
         _ => panic!("no edit {what}"),
     }
 }

@@ -1951,7 +1951,6 @@ advice-no-single =
         [one] The one change that was tried doesn't prevent it.
        *[other] None of the { $count } changes tried prevents it on its own.
     }
-advice-no-pair = No pair of them that was tried prevents it either.
 advice-nothing-to-try = Highwater knows no change to try against this.
 advice-incomplete = Not every pair was tried: there are too many.
 advice-at-no-price = { " " }No trade-off in this run.
@@ -1968,7 +1967,6 @@ advice-upgrade-cost = { " " }It takes an upgrade of brokers and clients, which c
 advice-downgrade-cost = { " " }That release lacks later fixes, and a cluster can't always go back to it.
 advice-third-site = move controller { $controller } to a third site
 advice-third-site-cost = { " " }It takes a machine in a third site.
-advice-orderly-restart = stop each broker cleanly, and wait until it is back in the ISR before the next
 advice-orderly-restart-cost = { " " }This holds only for planned restarts, and they take longer.
 advice-elect-by-hand = force an unclean election at { $time }
 advice-operator-cost = { " " }Somebody has to notice the failure and act in time.
@@ -7470,8 +7468,17 @@ row-more-clients = The full answer lists { $count } more.
 
 ## The short advice: what to do, what that achieves, and its price
 
-remedy-normal = This is a normal failover: change nothing.
-remedy-fencing = Fencing did its job: change nothing if the new producer replaces the old one.
+remedy-normal =
+    { $count ->
+        [one] This is a normal failover: change nothing.
+       *[other] These are normal failovers: change nothing.
+    }
+remedy-normal-but-open =
+    { $count ->
+        [one] This is a normal failover.
+       *[other] These are normal failovers.
+    }
+remedy-fencing = Fencing did its job, if the new producer is meant to replace the old one.
 remedy-abort-by-hand = Abort the hanging transaction by hand, with kafka-transactions.sh.
 remedy-no-release = No release fixes this yet.
 remedy-nothing-safe = Nothing that was tried helps without weakening durability.
@@ -7479,6 +7486,9 @@ remedy-nothing-safe = Nothing that was tried helps without weakening durability.
 remedy-upgrade = upgrade to Kafka { $release } or later ({ $issue })
 remedy-downgrade = use Kafka { $release }, which doesn't have this bug
 remedy-set = set { $settings }
+remedy-allow = allow { $retries }
+remedy-unlimited-retries = unlimited retries
+remedy-unlimited-retries-by = unlimited retries ({ $setting })
 # $first, $second
 remedy-and = { $first }, and { $second }
 remedy-throughout = { $advice }, from start to end
@@ -7488,9 +7498,30 @@ remedy-eligible-replicas = turn on eligible leader replicas (eligible.leader.rep
 remedy-rewind = seek back to the committed offsets after each abort (rewind=true)
 remedy-commit-after = commit after processing: { $setting }
 remedy-raise-throttle = raise the throttle to { $rate }
-remedy-cure-pauses = find out why { $node } pauses, and cure that
-remedy-repair-disk = repair the disk of { $node }
-remedy-repair-broker = find out why { $node } is slow, and cure that
+# $nodes, $count
+remedy-cure-pauses =
+    { $count ->
+        [one] find out why { $nodes } pauses, and cure that
+       *[other] find out why { $nodes } pause, and cure that
+    }
+# $nodes, $count
+remedy-cure-crashes =
+    { $count ->
+        [one] find out why { $nodes } keeps crashing, and cure that
+       *[other] find out why { $nodes } keep crashing, and cure that
+    }
+# $nodes, $count
+remedy-repair-disk =
+    { $count ->
+        [one] repair the disk of { $nodes }
+       *[other] repair the disks of { $nodes }
+    }
+# $nodes, $count
+remedy-repair-broker =
+    { $count ->
+        [one] find out why { $nodes } is slow, and cure that
+       *[other] find out why { $nodes } are slow, and cure that
+    }
 remedy-repair-link = repair the link
 remedy-faster-link = make that link faster
 remedy-separate-power = put the replicas into racks with separate power
@@ -7551,7 +7582,12 @@ remedy-heading = { $subject }: { $harm } ({ $amount }).
 remedy-writes-of-wait = writes of producer { $name } stop for { $length }
 remedy-reads-wait = reads stop for { $length }
 remedy-takes-longer = the operation takes longer than this run
-remedy-make-room = make room on the disk of { $who }, and keep other files off it
+# $nodes, $count
+remedy-make-room =
+    { $count ->
+        [one] make room on the disk of { $nodes }, and keep other files off it
+       *[other] make room on the disks of { $nodes }, and keep other files off them
+    }
 remedy-unthrottle = remove the throttle of { $topic }: no move needs it
 remedy-failover-itself = The failover itself is normal.
 remedy-only-others = Nothing that was tried helps against the worst harm.

@@ -11,6 +11,8 @@ mod mechanisms;
 mod readers;
 mod records;
 mod rows;
+mod remedies;
+mod spellings;
 mod stalls;
 mod static_members;
 mod storage;

@@ -121,6 +121,19 @@ pub(crate) struct Shift {
     /// If it is only that one's.
     pub client: Option<String>,
     pub cells: [String; 2],
+    /// Whether the earlier run had none of it.
+    pub is_new: bool,
+}
+
+impl Shift {
+    pub(crate) fn row(self, lang: Lang) -> Row {
+        let name = self.measure.name(lang);
+        let name = match &self.client {
+            Some(client) => highwater_words::story(lang).setting(name, client),
+            None => name.to_owned(),
+        };
+        Row { name, cells: self.cells, trend: Ordering::Greater }
+    }
 }
 
 impl Pair<'_> {
@@ -157,7 +170,8 @@ impl Pair<'_> {
                 let times = [before, after].map(|card| measure.of_client(card));
                 if measure.trend(times[0], times[1]).is_gt() && self.trend(measure).is_le() {
                     let cells = times.map(|time| rough_duration(Micros(time)));
-                    grown.push(Shift { measure, client: Some(before.name.clone()), cells });
+                    let client = Some(before.name.clone());
+                    grown.push(Shift { measure, client, cells, is_new: times[0] == 0 });
                 }
             }
         }
@@ -165,42 +179,21 @@ impl Pair<'_> {
     }
 
     pub(crate) fn client_rows(self, lang: Lang) -> Vec<Row> {
-        let row = |Shift { measure, client, cells }| Row {
-            name: highwater_words::story(lang)
-                .setting(measure.name(lang), &client.unwrap_or_default()),
-            cells,
-            trend: Ordering::Greater,
-        };
-        self.grown_for_clients().into_iter().map(row).collect()
+        self.grown_for_clients().into_iter().map(|shift| shift.row(lang)).collect()
     }
 
-    /// The worst of what has grown.
-    pub(crate) fn price(self) -> Option<Shift> {
-        let grown = |measure| {
-            let cells = self.cells(measure);
-            self.trend(measure).is_gt().then_some(Shift { measure, client: None, cells })
-        };
-        let mut of_clients = self.grown_for_clients().into_iter();
-        let harm = self.measures().into_iter().find_map(grown);
-        harm.or_else(|| of_clients.find(|shift| shift.measure != Measure::Latency))
-            .or_else(|| grown(Measure::Latency))
-    }
-
-    /// Each measure that has gone this way, but for one: `lost 6 → 0`.
-    pub(crate) fn changes(
-        self,
-        trend: Ordering,
-        except: Option<Measure>,
-        lang: Lang,
-    ) -> Vec<String> {
-        let latency = trend.is_gt().then_some(Measure::Latency);
-        let measures = self.measures().into_iter().chain(latency);
-        let rows = measures
-            .filter(|measure| Some(*measure) != except)
-            .map(|measure| self.row(measure, lang));
-        let rows = rows.chain(self.client_rows(lang)).filter(|row| row.trend == trend);
-        rows.map(|Row { name, cells: [before, after], .. }| format!("{name} {before} → {after}"))
-            .collect()
+    /// What has grown, the worst first.
+    pub(crate) fn prices(self) -> Vec<Shift> {
+        let measures = self.measures().into_iter().chain([Measure::Latency]);
+        let grown = measures.filter(|measure| self.trend(*measure).is_gt()).map(|measure| Shift {
+            measure,
+            client: None,
+            cells: self.cells(measure),
+            is_new: measure.amount(self.before) == 0,
+        });
+        let mut all = Vec::from_iter(grown.chain(self.grown_for_clients()));
+        order::sort_by_key(&mut all, |shift| shift.measure == Measure::Latency);
+        all
     }
 
     /// The losses of each producer that has any in either run, if there are several producers.

@@ -1,31 +1,21 @@
 //! Tries one change after the other, in slices.
 
+use super::lab::{EVENTS_PER_PAUSE, Lab};
 use super::measures::whole_edit;
 use super::remedies::{Edit, Remedies};
-use super::settings::weakens_durability;
 use super::summary::Opening;
-use super::{Advice, Burden, Change, GroupPrice, Harm, Helps, Price, Trial, merit};
+use super::{Advice, Change, Harm, Helps, Tier, Trial};
 use crate::assessment::LastState;
 use crate::why::Bug;
 use crate::{Analysis, Diagnosed};
 use highwater_protocol::order;
-use highwater_scenario::compile;
-use highwater_sim::ledger::harms::Harms;
 use highwater_sim::ledger::harms::Kind;
-use highwater_sim::ledger::harms::Scorecards;
 use highwater_sim::pause::Task;
-use highwater_sim::{Progress, Recording, Run};
-use std::collections::BTreeMap;
-use std::sync::Arc;
+use highwater_words::Thing;
+use std::rc::Rc;
 
-/// As many pairs of changes are run at most. Single changes are always run.
-const PAIRS_MAX: usize = 64;
-
-/// A change that helps is tried with so many further seeds.
-const MORE_SEEDS: u64 = 2;
-
-/// The work between two pauses of a ledger takes about as long as so many events.
-const EVENTS_PER_PAUSE: u64 = 500;
+/// So many pairs of changes are run against a harm at most. Single changes are always run.
+const PAIRS_MAX: usize = 12;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Work {
@@ -33,9 +23,17 @@ pub enum Work {
     Done,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Candidate {
+    Own,
+    Pair,
+    /// An edit against another harm. It is listed only if it helps.
+    Other,
+}
+
 /// Finds out what would have helped against each harm of a run.
 pub struct Advisor {
-    text: String,
+    lab: Rc<Lab>,
     pub(super) schedule: highwater_sim::Schedule,
     advice: Vec<Advice>,
     /// The one ranking of the run: each edit with the harm that it is against.
@@ -48,24 +46,9 @@ pub struct Advisor {
     pub(super) last_state: LastState,
     /// The harm that is looked at, by its place in `advice`.
     pub(super) current: usize,
-    /// What is still to be tried for it, the next one last.
-    waiting: Vec<Vec<Change>>,
-    in_pairs: bool,
-    pairs_run: usize,
-    /// The script with the next of them, and the run that is under way for it.
-    text_tried: Option<String>,
-    run: Option<Box<Run>>,
-    /// The work on that run's scorecards, once it has ended.
-    scoring: Option<Task<Known, ()>>,
-    /// What scripts came to that were tried already, by text and by the distance of the seed.
-    known: BTreeMap<(String, u64), Known>,
-}
-
-#[derive(Clone, Debug)]
-struct Known {
-    /// `None` if the run was cut short.
-    after: Option<Arc<Scorecards>>,
-    weakens_durability: bool,
+    /// What is still to be tried for it. The last one is next, or under way.
+    waiting: Vec<(Candidate, Edit)>,
+    work: Option<Task<Option<Trial>, ()>>,
 }
 
 impl Advisor {
@@ -73,11 +56,11 @@ impl Advisor {
     /// its own seed and the next ones.
     pub fn new(diagnosed: &Diagnosed) -> Advisor {
         let Analysis { script: text, plan, .. } = &*diagnosed.analysis;
-        let before = Arc::new(diagnosed.assessment.scorecards().clone());
+        let lab = Rc::new(Lab::new(diagnosed));
+        let before = lab.before();
         let diagnosis = &diagnosed.diagnosis;
         let why = &diagnosed.why();
         let remedies = Remedies { why, diagnosis, script: Some((text, plan)) };
-        let harms = Harm::all(&before);
         let assessment = &diagnosis.assessment;
         let second = assessment.second_kind();
         let mut kinds: Vec<Kind> = diagnosis.harms.iter().map(|harm| harm.kind).collect();
@@ -106,24 +89,19 @@ impl Advisor {
             is_incomplete: false,
         };
         let mut advisor = Advisor {
-            text: text.to_owned(),
+            lab,
             schedule: plan.schedule.clone(),
             edits: edits.collect(),
             opening: Opening::of(diagnosis, plan),
             second,
             upgrade: bug.and_then(|bug| Some((bug, bug.fixed_after(plan.generation)?))),
             last_state: assessment.last_state.clone(),
-            advice: harms.into_iter().map(advice).collect(),
+            advice: Harm::all(&before).into_iter().map(advice).collect(),
             current: 0,
             waiting: Vec::new(),
-            in_pairs: false,
-            pairs_run: 0,
-            text_tried: None,
-            run: None,
-            scoring: None,
-            known: BTreeMap::new(),
+            work: None,
         };
-        advisor.begin_singles();
+        advisor.begin_harm();
         advisor
     }
 
@@ -134,19 +112,16 @@ impl Advisor {
     /// A copy that has what was found, and tries nothing more.
     pub fn findings(&self) -> Advisor {
         Advisor {
+            lab: Rc::clone(&self.lab),
             advice: self.advice.clone(),
             edits: self.edits.clone(),
             opening: self.opening.clone(),
             upgrade: self.upgrade.clone(),
             last_state: self.last_state.clone(),
             current: self.advice.len(),
-            text: String::new(),
             schedule: self.schedule.clone(),
             waiting: Vec::new(),
-            text_tried: None,
-            run: None,
-            scoring: None,
-            known: BTreeMap::new(),
+            work: None,
             ..*self
         }
     }
@@ -158,16 +133,11 @@ impl Advisor {
 
     /// Does the work of about this many simulated events.
     pub fn advance(&mut self, events: u64) -> Work {
-        let mut left = events;
-        while left > 0 {
+        for _ in 0..events.div_ceil(EVENTS_PER_PAUSE) {
             if self.current >= self.advice.len() {
                 return Work::Done;
             }
-            let Some(changes) = self.waiting.last().cloned() else {
-                self.next();
-                continue;
-            };
-            left = left.saturating_sub(self.attempt(&changes, left));
+            self.step();
         }
         Work::More
     }
@@ -176,151 +146,110 @@ impl Advisor {
         while self.advance(1_000_000) == Work::More {}
     }
 
-    /// A harm's own edits come first. The others are listed for it only if they help.
-    fn begin_singles(&mut self) {
-        let Some(advice) = self.advice.get(self.current) else { return };
-        let (direct, others): (Vec<_>, Vec<_>) =
-            self.edits.iter().partition(|(kind, _)| *kind == advice.harm.kind);
-        let all = direct.into_iter().chain(others).map(|(_, edit)| edit.clone());
-        (self.waiting, self.in_pairs) = (order::each_once(all), false);
+    /// Whether a pair may still be found against the harm at this place.
+    pub(super) fn awaits_pairs(&self, place: usize) -> bool {
+        let has_pair = self.waiting.iter().any(|(candidate, _)| *candidate == Candidate::Pair);
+        place > self.current || place == self.current && has_pair
+    }
+
+    /// What can be decided beforehand comes first, then its pairs, and other harms' edits last.
+    fn begin_harm(&mut self) {
+        let Some(advice) = self.advice.get_mut(self.current) else { return };
+        let own = self.edits.iter().filter(|(kind, _)| *kind == advice.harm.kind).map(|it| &it.1);
+        let own = order::each_once(own);
+        let (early, late) =
+            own.split_at(own.partition_point(|it| it[0].tier() == Tier::Beforehand));
+        let pairs = pairs_of(early);
+        advice.is_incomplete = pairs.len() > PAIRS_MAX;
+        let mut others = order::each_once(self.edits.iter().map(|(_, edit)| edit));
+        others.retain(|edit| !own.contains(edit));
+        order::sort_by_key(&mut others, |edit| edit[0].tier() == Tier::Return);
+        let single = |candidate| move |edit: &&Edit| (candidate, (*edit).clone());
+        self.waiting = Vec::from_iter(early.iter().map(single(Candidate::Own)));
+        self.waiting.extend(pairs.into_iter().take(PAIRS_MAX).map(|it| (Candidate::Pair, it)));
+        self.waiting.extend(late.iter().map(single(Candidate::Own)));
+        self.waiting.extend(others.iter().map(single(Candidate::Other)));
         self.waiting.reverse();
     }
 
-    fn next(&mut self) {
-        let advice = &self.advice[self.current];
-        if self.in_pairs || advice.remedies().next().is_some() {
+    /// Works until the next pause.
+    fn step(&mut self) {
+        let Some((candidate, edit)) = self.waiting.last() else {
             self.current += 1;
-            return self.begin_singles();
-        }
-        // A timeout that has no effect by itself has none in a pair.
-        let is_idle = |trial: &Trial| trial.burden == Burden::Timing && trial.helps == Helps::Not;
-        let singles = advice.singles.iter().filter(|trial| !is_idle(trial));
-        let singles: Vec<&Trial> = singles.filter(|trial| !trial.weakens_durability).collect();
-        let mut pairs = Vec::new();
-        for (i, first) in singles.iter().enumerate() {
-            for second in &singles[i + 1..] {
-                if !second.changes[0].is_of_same_setting(&first.changes[0]) {
-                    pairs.push([&first.changes[..], &second.changes].concat());
-                }
-            }
-        }
-        pairs.reverse();
-        (self.waiting, self.in_pairs) = (pairs, true);
-    }
-
-    /// Works on a trial for at most this many events. Returns how many it took, at least one.
-    fn attempt(&mut self, changes: &[Change], events: u64) -> u64 {
-        let text =
-            self.text_tried.get_or_insert_with(|| Change::apply_all(changes, &self.text)).clone();
-        let key = match self.judge(changes, &text) {
-            Ok(helps) => {
-                self.conclude(changes, text, helps);
-                return 1;
-            }
-            Err(key) => key,
+            return self.begin_harm();
         };
-        if let Some(scoring) = &mut self.scoring {
-            if let Some(known) = scoring.carry_on(&mut || false) {
-                self.scoring = None;
-                self.known.insert(key, known);
-            }
-            return EVENTS_PER_PAUSE;
+        let candidate = *candidate;
+        if self.work.is_none() && self.is_worth_trying(candidate, edit) {
+            let (lab, edit) = (Rc::clone(&self.lab), edit.clone());
+            let harm = self.advice[self.current].harm;
+            self.work = Some(Task::new((), |_| async move { lab.trial(harm, edit).await }));
         }
-        let Some(mut run) = self.run.take().or_else(|| self.begin(&key).map(Box::new)) else {
-            self.drop_trial();
-            return 1;
-        };
-        let before = run.events();
-        let progress = run.advance(events);
-        let taken = (run.events() - before).max(1);
-        if progress == Progress::More {
-            self.run = Some(run);
-            return taken;
+        if let Some(work) = &mut self.work {
+            let Some(trial) = work.carry_on(&mut || false) else { return };
+            trial.into_iter().for_each(|trial| self.conclude(candidate, trial));
         }
-        let weakens_durability = weakens_durability(&self.schedule, run.schedule());
-        self.scoring = Some(Task::new((), |_| async move {
-            let after = match run.is_cut_short() {
-                true => None,
-                false => Some(Arc::new(Harms::new(&run, &run.ledger_in_slices().await).scorecards)),
-            };
-            Known { after, weakens_durability }
-        }));
-        taken
-    }
-
-    fn drop_trial(&mut self) {
+        self.work = None;
         self.waiting.pop();
-        self.text_tried = None;
     }
 
-    /// How much the script `text` helps with every seed, or else the run that is still missing.
-    fn judge(&self, changes: &[Change], text: &str) -> Result<Helps, (String, u64)> {
-        let Advice { harm, before, .. } = &self.advice[self.current];
-        let figures = |text: &str, step: u64| {
-            let key = (text.to_owned(), step);
-            self.known.get(&key).map(|known| known.after.as_deref()).ok_or(key)
-        };
-        let helps = |before, after: Option<_>| {
-            after.map_or(Helps::Not, |after| merit::helps(*harm, before, after))
-        };
-        let mut least = helps(before, figures(text, 0)?);
-        // Another seed places replicas elsewhere, so these moves would be the wrong ones.
-        let is_for_this_seed =
-            changes.iter().any(|change| matches!(change, Change::Reassign { .. }));
-        for step in (1..=MORE_SEEDS).filter(|_| !is_for_this_seed) {
-            if least == Helps::Not || self.in_pairs && least != Helps::Fully {
-                break;
-            }
-            // With another placement, a much shorter outage has another obstacle.
-            let least_amount = if harm.kind.is_time() { harm.amount(before) / 2 } else { 0 };
-            let is_alike = |cards: &&Scorecards| harm.amount(cards) > least_amount;
-            if let Some(before) = figures(&self.text, step)?.filter(is_alike) {
-                least = least.max(helps(before, figures(text, step)?));
-            }
+    fn is_worth_trying(&self, candidate: Candidate, edit: &[Change]) -> bool {
+        let Advice { harm, singles, .. } = &self.advice[self.current];
+        if candidate == Candidate::Pair {
+            // A wait can seldom be prevented, so it is enough to shorten it.
+            let enough = if harm.kind.is_wait() { Helps::Partly } else { Helps::Fully };
+            return singles.iter().all(|single| match single.weakens_durability {
+                true => !single.changes.iter().all(|change| edit.contains(change)),
+                false => single.helps > enough,
+            });
         }
-        Ok(least)
+        // Where the layout is the cause, a quicker return is no remedy.
+        let mut tried = self.advice.iter().flat_map(|advice| &advice.singles);
+        edit[0].tier() != Tier::Return
+            || !tried.any(|trial| trial.helps != Helps::Not && trial.changes[0].is_of_layout())
     }
 
-    /// The run of a script with a seed; none if a change makes no sense so, or there were enough.
-    fn begin(&mut self, (text, step): &(String, u64)) -> Option<Run> {
-        let is_new_pair = self.in_pairs && *step == 0;
-        if is_new_pair && self.pairs_run == PAIRS_MAX {
-            self.advice[self.current].is_incomplete = true;
-            return None;
-        }
-        let mut plan = compile(text).plan?;
-        plan.schedule.seed = self.schedule.seed.wrapping_add(*step);
-        // A length that was not written depends on the actions: the runs are to be as long.
-        plan.schedule.end = self.schedule.end;
-        if plan.schedule == self.schedule {
-            return None;
-        }
-        self.pairs_run += usize::from(is_new_pair);
-        Some(Run::recording(plan.schedule, Recording::History))
-    }
-
-    fn conclude(&mut self, changes: &[Change], script: String, helps: Helps) {
-        let Known { after, weakens_durability } = self.known[&(script.clone(), 0)].clone();
-        self.drop_trial();
+    fn conclude(&mut self, candidate: Candidate, trial: Trial) {
+        self.advice.iter_mut().for_each(|advice| advice.before = self.lab.before());
         let advice = &mut self.advice[self.current];
-        let is_own =
-            self.edits.iter().any(|(kind, edit)| *kind == advice.harm.kind && edit == changes);
-        let trials = match self.in_pairs {
-            false if is_own || helps != Helps::Not => &mut advice.singles,
-            false => return,
-            // Of pairs only those that help are worth listing.
-            true if helps == Helps::Fully => &mut advice.pairs,
-            true => return,
+        let best = advice.singles.iter().filter(|it| !it.weakens_durability).map(|it| it.helps);
+        let trials = match candidate {
+            Candidate::Pair if trial.helps >= best.min().unwrap_or(Helps::Not) => return,
+            Candidate::Other if trial.helps == Helps::Not => return,
+            Candidate::Pair => &mut advice.pairs,
+            Candidate::Own | Candidate::Other => &mut advice.singles,
         };
-        let price = after.as_ref().map(|after| Price::new(advice.harm, &advice.before, after));
-        let skips = |after: &Scorecards| GroupPrice::new(&advice.before, after).skipped > 0;
-        let weakens_durability = weakens_durability
-            || price.is_some_and(|price| price.lost > 0)
-            || after.as_deref().is_some_and(skips);
-        let burdens = changes.iter().map(|change| change.burden(&self.schedule));
-        let burden = burdens.max().unwrap_or(Burden::Nothing);
-        let changes = changes.to_vec();
-        trials.push(Trial { changes, script, after, helps, weakens_durability, burden });
+        trials.push(trial);
         order::sort_by_key(trials, |trial| trial.weakens_durability);
     }
+}
+
+/// What an edit is for. Two edits belong together if they are for the same.
+#[derive(PartialEq)]
+enum Purpose {
+    /// Such as retries and timeouts.
+    Sending,
+    /// Such as `acks`, replicas and racks.
+    Keeping,
+    Reading,
+}
+
+fn purpose(edit: &Edit) -> Purpose {
+    match (edit[0].whose(), edit[0].setting().0) {
+        (_, "acks" | "enable.idempotence") => Purpose::Keeping,
+        (Some((Thing::Producer, _)), _) => Purpose::Sending,
+        (Some((Thing::Consumer | Thing::Group, _)), _) | (_, "partitions") => Purpose::Reading,
+        _ => Purpose::Keeping,
+    }
+}
+
+fn pairs_of(edits: &[&Edit]) -> Vec<Edit> {
+    let mut pairs = Vec::new();
+    for (place, first) in edits.iter().enumerate() {
+        for second in edits[place + 1..].iter().filter(|it| purpose(it) == purpose(first)) {
+            if !first.iter().any(|one| second.iter().any(|it| it.is_of_same_setting(one))) {
+                pairs.push([&first[..], second].concat());
+            }
+        }
+    }
+    pairs
 }

@@ -1,5 +1,6 @@
 //! A setting, or what an operator did, as it might have been.
 
+use super::rewrite::Conduct;
 use super::settings::{is_timeout, topic_named};
 use super::{Measure, groups, peers, shape, upgrade};
 use highwater_protocol::message::Assignment;
@@ -12,34 +13,20 @@ use highwater_words::{AdviceTexts, Lang, Thing};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Change {
-    /// `acks` of a producer.
-    Acks { producer: String, acks: Acks },
+    /// Another value of a setting, from the start of the run to its end.
+    Setting { key: &'static str, value: String, of: Owner },
+    /// A lower value of a timer that somebody waited for.
+    ShorterTimer { key: &'static str, value: String, of: Owner },
     /// `enable.idempotence=true` for a producer, and what Kafka asks for with it.
     Idempotence {
         producer: String,
         /// Whether `acks=all` has to come with it.
         acks: bool,
     },
-    /// `retries` of a producer without a limit, which is the default since 2.1.
-    Retries { producer: String },
-    /// `replica.lag.time.max.ms=10s` for all brokers: a follower that hangs leaves the ISR sooner.
-    ReplicaLag,
-    /// `min.insync.replicas` of a topic, throughout.
-    MinInsyncReplicas { topic: String, value: u16 },
-    /// `unclean.leader.election.enable` of a topic, throughout.
-    UncleanLeaderElection { topic: String, enable: bool },
-    /// `flush.messages=1` for a topic: every record is written to disk before it is acknowledged.
-    FlushEveryRecord { topic: String },
     /// More replicas of each partition of a topic.
-    ReplicationFactor { topic: String, factor: u16, brokers: Vec<u16> },
-    /// `eligible.leader.replicas.version` (KIP-966).
-    EligibleLeaderReplicas { on: bool },
+    ReplicationFactor { topic: String, factor: u16 },
     /// No `elect unclean` by the administrator.
     NoElectUnclean,
-    /// A `roll` that waits until the last broker is in sync, not for a time.
-    RestartInSync,
-    /// Another value of a setting that a reason names.
-    Setting { key: &'static str, value: String, of: Owner },
     /// A quorum of three or five controllers, with these ids.
     MoreControllers { ids: Vec<u16> },
     /// More brokers from this one on, with more replicas of each partition of a topic.
@@ -71,6 +58,21 @@ pub enum Owner {
     Group(String),
 }
 
+/// When a change is made. Advice comes in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Tier {
+    /// A setting, a layout or an order of work.
+    Beforehand,
+    /// The cure of a fault, such as a cut or a crash loop.
+    Cure,
+    /// It leaves the cause alone, and only shortens the wait or gives an operation up.
+    Relief,
+    /// An operator steps in during the failure.
+    Reaction,
+    /// A node is brought back sooner.
+    Return,
+}
+
 /// What a change always costs, though a run doesn't show it. The highest cost comes last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Burden {
@@ -88,37 +90,71 @@ pub enum Burden {
 }
 
 impl Change {
+    pub(super) fn tier(&self) -> Tier {
+        match self {
+            Change::Measure(Measure::Rewrite(rewrite)) => rewrite.conduct.tier(),
+            Change::ShorterTimer { .. } | Change::Measure(Measure::LeaveOut(_)) => Tier::Relief,
+            _ => Tier::Beforehand,
+        }
+    }
+
+    /// Whether it changes how many replicas or controllers there are, or where they stand.
+    pub(super) fn is_of_layout(&self) -> bool {
+        match self {
+            Change::Measure(Measure::Rewrite(it)) => it.conduct == Conduct::SeparatePower,
+            Change::Measure(measure) => matches!(measure, Measure::ThirdSite(_)),
+            Change::Setting { .. }
+            | Change::ShorterTimer { .. }
+            | Change::Idempotence { .. }
+            | Change::NoElectUnclean => false,
+            _ => true,
+        }
+    }
+
     /// Its burden in this schedule.
     pub(super) fn burden(&self, schedule: &Schedule) -> Burden {
-        match self {
-            Change::Measure(measure) => measure.burden(),
-            Change::Setting { key: "retention.bytes", .. } => Burden::Timing,
-            Change::FlushEveryRecord { .. } => Burden::Flushes,
-            Change::ReplicationFactor { .. } | Change::OffsetsReplicas { .. } => Burden::Copies,
-            Change::MoreControllers { .. }
-            | Change::AnotherBroker { .. }
-            | Change::AnotherRack { .. } => Burden::Machines,
-            // More frequent commits help however long a failure lasts.
-            Change::Setting { key: "auto.commit.interval.ms" | "retention.ms", .. } => {
-                Burden::Nothing
+        match (self, self.setting().0) {
+            (Change::Measure(measure), _) => measure.burden(),
+            (Change::ReplicationFactor { .. } | Change::OffsetsReplicas { .. }, _) => {
+                Burden::Copies
             }
-            Change::ReplicaLag => Burden::Timing,
-            Change::Setting { key, .. } if is_timeout(key) => Burden::Timing,
-            Change::MinInsyncReplicas { topic, value } => {
-                let topic = topic_named(schedule, topic);
-                match topic.is_some_and(|topic| *value >= topic.replication_factor()) {
-                    true => Burden::NeedsAll,
-                    false => Burden::Nothing,
-                }
-            }
-            _ => Burden::Nothing,
+            (
+                Change::MoreControllers { .. }
+                | Change::AnotherBroker { .. }
+                | Change::AnotherRack { .. },
+                _,
+            ) => Burden::Machines,
+            (_, "flush.messages") => Burden::Flushes,
+            // These help however long a failure lasts.
+            (
+                _,
+                "auto.commit.interval.ms"
+                | "retention.ms"
+                | "file.delete.delay.ms"
+                | "log.retention.check.interval.ms"
+                | "log.flush.offset.checkpoint.interval.ms",
+            ) => Burden::Nothing,
+            (_, key) if is_timeout(key) => Burden::Timing,
+            (Change::Setting { of: Owner::Topic(_), .. }, "retention.bytes") => Burden::Timing,
+            _ => match self.minimum(schedule) {
+                Some((minimum, replicas)) if minimum >= replicas => Burden::NeedsAll,
+                _ => Burden::Nothing,
+            },
         }
+    }
+
+    /// The `min.insync.replicas` that it gives a topic, and the topic's number of replicas.
+    fn minimum(&self, schedule: &Schedule) -> Option<(u16, u16)> {
+        let Change::Setting { key: "min.insync.replicas", value, of: Owner::Topic(topic) } = self
+        else {
+            return None;
+        };
+        Some((value.parse().ok()?, topic_named(schedule, topic)?.replication_factor()))
     }
 
     /// Whether it gives a topic Kafka's usual durability: a minimum of two in three replicas.
     pub(super) fn is_usual(&self, schedule: &Schedule) -> bool {
-        let Change::MinInsyncReplicas { topic, value: 2 } = self else { return false };
-        topic_named(schedule, topic).is_some_and(|topic| topic.replication_factor() == 3)
+        self.minimum(schedule) == Some((2, 3))
     }
 
     /// What it costs in ways that a run doesn't show, if its burden doesn't say that.
@@ -127,20 +163,19 @@ impl Change {
             return Some(measure.cost(texts));
         }
         let (key, value) = self.setting();
+        if let Change::ShorterTimer { .. } = self {
+            return Some(match key {
+                "broker.session.timeout.ms" | "zookeeper.session.timeout.ms" => texts.session_cost,
+                "session.timeout.ms" => texts.member_session_cost,
+                "group.consumer.session.timeout.ms" => texts.lower_bound_cost,
+                "replica.lag.time.max.ms" => texts.lag_cost,
+                "request.timeout.ms" => texts.request_cost,
+                "transaction.timeout.ms" => texts.transaction_timeout_cost,
+                _ => return None,
+            });
+        }
         Some(match key {
-            "broker.session.timeout.ms" | "zookeeper.session.timeout.ms" => texts.session_cost,
-            "session.timeout.ms" if [groups::SHORT_SESSION, "6s"].contains(&&*value) => {
-                texts.member_session_cost
-            }
-            "replica.lag.time.max.ms" => texts.lag_cost,
-            "request.timeout.ms" => texts.request_cost,
-            "transaction.timeout.ms" if ["10s", "5s"].contains(&&*value) => {
-                texts.transaction_timeout_cost
-            }
             "transaction.timeout.ms" => texts.open_cost,
-            "group.consumer.session.timeout.ms" if value == groups::SHORT_SESSION => {
-                texts.lower_bound_cost
-            }
             "transactional.id" => texts.own_id_cost,
             "auto.commit.interval.ms" => texts.interval_cost,
             "commit" => texts.commit_cost,
@@ -148,8 +183,14 @@ impl Change {
             "batch.size" | "max.request.size" | "max.message.bytes" => texts.batch_cost,
             "keys" => texts.keys_cost,
             "max.in.flight.requests.per.connection" => texts.in_flight_cost,
+            "retention.bytes" if self.owner().is_none() => texts.deletion_cost,
             "retention.ms" | "retention.bytes" => texts.retention_cost,
-            "retries" | "delivery.timeout.ms" | "max.block.ms" => texts.patience_cost,
+            "num.recovery.threads.per.data.dir" => texts.threads_cost,
+            "segment.bytes" => texts.segments_cost,
+            "throttle" => texts.throttle_cost,
+            "retries" | "request.timeout.ms" | "delivery.timeout.ms" | "max.block.ms" => {
+                texts.patience_cost
+            }
             _ => return None,
         })
     }
@@ -160,7 +201,6 @@ impl Change {
     }
 
     /// The text of a script with the change; all else in it stays as it was written.
-    #[expect(clippy::too_many_lines, reason = "a flat match over all changes")]
     fn apply(&self, text: &str) -> String {
         let (mut key, value) = self.setting();
         // Libraries take Kafka's names too, but not beside their own. And librdkafka has another
@@ -174,51 +214,26 @@ impl Change {
             }
         }
         match self {
-            Change::Acks { producer, .. }
-            | Change::Idempotence { producer, acks: false }
-            | Change::Retries { producer }
-            | Change::Setting { of: Owner::Producer(producer), .. } => {
+            Change::Setting { of, .. } | Change::ShorterTimer { of, .. } => {
+                of.set(text, key, &value)
+            }
+            Change::Idempotence { producer, acks: false } => {
                 edit::set_on_producer(text, producer, key, &value)
             }
             Change::Idempotence { producer, acks: true } => {
                 let text = edit::set_on_producer(text, producer, "acks", "all");
                 edit::set_on_producer(&text, producer, key, &value)
             }
-            Change::ReplicationFactor { topic, factor, .. } => {
+            Change::ReplicationFactor { topic, factor } => {
                 with_factor(text, text.to_owned(), topic, *factor)
             }
             Change::Measure(measure) => measure.apply(text),
-            Change::Setting { key: "group.consumer.session.timeout.ms", .. }
-                if value == groups::SHORT_SESSION =>
-            {
-                let text =
-                    edit::set_on_cluster(text, "group.consumer.min.session.timeout.ms", &value);
-                edit::set_on_cluster(&text, key, &value)
-            }
-            Change::ReplicaLag => edit::set_replica_lag(text, "10"),
-            Change::EligibleLeaderReplicas { .. }
-            | Change::Setting { key: "transaction.version", .. } => {
-                edit::set_feature(text, key, &value)
-            }
             Change::NoElectUnclean => edit::drop_unclean_elections(text),
-            Change::RestartInSync => edit::restart_in_sync(text),
-            Change::MinInsyncReplicas { topic, .. }
-            | Change::UncleanLeaderElection { topic, .. }
-            | Change::FlushEveryRecord { topic }
-            | Change::SpreadOverRacks { topic, .. }
-            | Change::Setting { of: Owner::Topic(topic), .. } => {
-                let declared = topic.starts_with("__").then(|| groups::with_topic(text, topic));
-                edit::set_on_topic(declared.as_deref().unwrap_or(text), topic, key, &value)
-            }
-            Change::Setting { of: Owner::Group(name), .. } => {
-                groups::set_on_members(text, name, key, &value)
+            Change::SpreadOverRacks { topic, .. } => {
+                Owner::Topic(topic.clone()).set(text, key, &value)
             }
             Change::OffsetsReplicas { before, factor, brokers } => {
                 groups::add_replicas(text, (*before, *factor), brokers)
-            }
-            Change::Setting { of: Owner::Cluster, .. } => edit::set_on_cluster(text, key, &value),
-            Change::Setting { of: Owner::Consumer(name), .. } => {
-                edit::set_on_consumer(text, name, key, &value)
             }
             Change::MoreControllers { ids } => edit::set_controllers(text, ids),
             Change::AnotherBroker { topic, factor, broker } => {
@@ -250,7 +265,9 @@ impl Change {
         Some(match self {
             Change::Measure(measure) => measure.words(lang),
             Change::NoElectUnclean => texts.no_elect_unclean.to_owned(),
-            Change::RestartInSync => texts.restart_in_sync.to_owned(),
+            Change::Setting { key: "throttle", value, .. } => {
+                highwater_words::remedy(lang).raise_throttle(value)
+            }
             Change::MoreControllers { ids } if ids.len() == 3 => texts.three_controllers.to_owned(),
             Change::MoreControllers { .. } => texts.five_controllers.to_owned(),
             Change::Racks { topic, racks, .. } => texts.own_rack(&ids(&racks[0]), topic),
@@ -270,27 +287,17 @@ impl Change {
     /// The setting and its value, as in a script; the action, if an operator does it otherwise.
     pub fn setting(&self) -> (&'static str, String) {
         match self {
-            Change::Acks { acks, .. } => ("acks", acks.to_string()),
             Change::Idempotence { .. } => ("enable.idempotence", "true".to_owned()),
-            Change::Retries { .. } => ("retries", "2147483647".to_owned()),
-            Change::ReplicaLag => ("replica.lag.time.max.ms", "10s".to_owned()),
-            Change::MinInsyncReplicas { value, .. } => ("min.insync.replicas", value.to_string()),
-            Change::UncleanLeaderElection { enable, .. } => {
-                ("unclean.leader.election.enable", enable.to_string())
-            }
-            Change::FlushEveryRecord { .. } => ("flush.messages", "1".to_owned()),
             Change::ReplicationFactor { factor, .. } | Change::AnotherBroker { factor, .. } => {
                 ("replication.factor", factor.to_string())
             }
             Change::OffsetsReplicas { factor, .. } => {
                 ("offsets.topic.replication.factor", factor.to_string())
             }
-            Change::EligibleLeaderReplicas { on } => {
-                ("eligible.leader.replicas.version", u8::from(*on).to_string())
-            }
             Change::NoElectUnclean => ("elect unclean", String::new()),
-            Change::RestartInSync => ("roll", String::new()),
-            Change::Setting { key, value, .. } => (key, value.clone()),
+            Change::Setting { key, value, .. } | Change::ShorterTimer { key, value, .. } => {
+                (key, value.clone())
+            }
             Change::MoreControllers { ids } => {
                 ("controllers", Ids::of(ids.iter().copied()).to_string())
             }
@@ -330,33 +337,21 @@ impl Change {
     /// What it belongs to, and its name; `None` for the cluster.
     pub(super) fn whose(&self) -> Option<(Thing, &str)> {
         match self {
-            Change::Acks { producer, .. }
-            | Change::Idempotence { producer, .. }
-            | Change::Retries { producer }
-            | Change::Setting { of: Owner::Producer(producer), .. } => {
-                Some((Thing::Producer, producer))
-            }
-            Change::Setting { of: Owner::Consumer(name), .. } => Some((Thing::Consumer, name)),
-            Change::Setting { of: Owner::Group(name), .. } => Some((Thing::Group, name)),
-            Change::MinInsyncReplicas { topic, .. }
-            | Change::UncleanLeaderElection { topic, .. }
-            | Change::FlushEveryRecord { topic }
-            | Change::ReplicationFactor { topic, .. }
+            Change::Setting { of, .. } | Change::ShorterTimer { of, .. } => match of {
+                Owner::Cluster => None,
+                Owner::Topic(name) => Some((Thing::Topic, name)),
+                Owner::Producer(name) => Some((Thing::Producer, name)),
+                Owner::Consumer(name) => Some((Thing::Consumer, name)),
+                Owner::Group(name) => Some((Thing::Group, name)),
+            },
+            Change::Idempotence { producer, .. } => Some((Thing::Producer, producer)),
+            Change::ReplicationFactor { topic, .. }
             | Change::AnotherBroker { topic, .. }
             | Change::Racks { topic, .. }
             | Change::AnotherRack { topic, .. }
-            | Change::SpreadOverRacks { topic, .. }
-            | Change::Setting { of: Owner::Topic(topic), .. } => Some((Thing::Topic, topic)),
+            | Change::SpreadOverRacks { topic, .. } => Some((Thing::Topic, topic)),
             Change::Measure(Measure::KeepUp { group, .. }) => Some((Thing::Group, group)),
-            Change::Measure(_)
-            | Change::ReplicaLag
-            | Change::EligibleLeaderReplicas { .. }
-            | Change::NoElectUnclean
-            | Change::RestartInSync
-            | Change::MoreControllers { .. }
-            | Change::Reassign { .. }
-            | Change::OffsetsReplicas { .. }
-            | Change::Setting { of: Owner::Cluster, .. } => None,
+            _ => None,
         }
     }
 
@@ -382,6 +377,38 @@ impl Change {
             _ => None,
         };
         library.and_then(Library::find)
+    }
+}
+
+impl Owner {
+    fn set(&self, text: &str, key: &str, value: &str) -> String {
+        match (self, key) {
+            (Owner::Producer(name), _) => edit::set_on_producer(text, name, key, value),
+            (Owner::Consumer(name), _) => edit::set_on_consumer(text, name, key, value),
+            (Owner::Group(name), _) => groups::set_on_members(text, name, key, value),
+            (Owner::Topic(name), _) => {
+                let declared = name.starts_with("__").then(|| groups::with_topic(text, name));
+                edit::set_on_topic(declared.as_deref().unwrap_or(text), name, key, value)
+            }
+            (_, "eligible.leader.replicas.version" | "transaction.version") => {
+                edit::set_feature(text, key, value)
+            }
+            (_, "throttle") => edit::set_throttles(text, value),
+            // A topic's own value would override that of the cluster.
+            (_, "retention.bytes" | "segment.bytes" | "file.delete.delay.ms") => {
+                let plan = compile(text).plan;
+                let topics = plan.iter().flat_map(|plan| plan.schedule.topic_specs());
+                topics.fold(text.to_owned(), |text, it| {
+                    edit::set_on_topic(&text, &it.name, key, value)
+                })
+            }
+            (_, "replica.lag.time.max.ms") if value == "10s" => edit::set_replica_lag(text, "10"),
+            (_, "group.consumer.session.timeout.ms") if value == groups::SHORT_SESSION => {
+                let least = "group.consumer.min.session.timeout.ms";
+                edit::set_on_cluster(&edit::set_on_cluster(text, least, value), key, value)
+            }
+            (Owner::Cluster, _) => edit::set_on_cluster(text, key, value),
+        }
     }
 }
 

@@ -1,11 +1,9 @@
 //! The effect of a change: "With acks=all: lost 10 → 0."
 
 use super::writer::alike;
-use super::{AdviceWriter, Change, Harm};
-use crate::contrast::{Measure, Pair};
-use highwater_sim::ledger::harms::Scorecards;
+use super::{Advice, AdviceWriter, Change, Trial};
+use crate::contrast::{Measure, Pair, Row, Shift};
 use highwater_words::{AdviceTexts, Thing, texts};
-use std::cmp::Ordering;
 
 impl AdviceWriter<'_> {
     /// Changes in as few words as a button has room for: `acks=all`. Whose setting it is stands
@@ -17,6 +15,9 @@ impl AdviceWriter<'_> {
     pub(super) fn joined(&self, changes: &[Change], separator: &str) -> String {
         let written = alike(changes).map(|same| {
             let change = &same[0];
+            if let Some(retries) = self.retries(same, self.is_only_one(change)) {
+                return retries;
+            }
             let settings = change.settings().into_iter();
             let settings: Vec<_> = settings
                 .map(|(key, new)| format!("{}={new}", change.key(self.schedule, key)))
@@ -30,8 +31,19 @@ impl AdviceWriter<'_> {
         written.collect::<Vec<_>>().join(separator)
     }
 
+    /// Unlimited retries in words, with the library's name for them if it has its own.
+    pub(super) fn retries(&self, same: &[Change], is_only_one: bool) -> Option<String> {
+        let Change::Setting { key: "retries", .. } = same[0] else { return None };
+        let t = texts(self.lang).remedy;
+        let words = match same[0].key(self.schedule, "retries") {
+            "retries" => t.unlimited_retries.to_owned(),
+            key => t.unlimited_retries_by(key),
+        };
+        Some(if is_only_one { words } else { self.named(same, words) })
+    }
+
     /// Whether no other topic or client has such a setting.
-    fn is_only_one(&self, change: &Change) -> bool {
+    pub(super) fn is_only_one(&self, change: &Change) -> bool {
         match change.whose() {
             Some((Thing::Producer, _)) => self.schedule.producers.len() == 1,
             Some((Thing::Consumer, _)) => self.schedule.consumers.len() == 1,
@@ -44,23 +56,28 @@ impl AdviceWriter<'_> {
     }
 
     /// The rest of the `diff`: what else gets better, and what gets worse.
-    pub(super) fn side_effects(
-        &self,
-        harm: Harm,
-        before: &Scorecards,
-        after: &Scorecards,
-    ) -> [String; 2] {
-        let texts = texts(self.lang).advice;
-        let pair = Pair { before, after };
-        let better = pair.changes(Ordering::Less, Some(Measure::of(harm.kind)), self.lang);
-        let worse = pair.changes(Ordering::Greater, None, self.lang);
-        let say = |text: fn(&AdviceTexts, &str) -> String, changes: Vec<String>| {
-            if changes.is_empty() {
-                String::new()
-            } else {
-                text(texts, &changes.join(texts.separator))
-            }
+    pub(super) fn side_effects(&self, advice: &Advice, trial: &Trial) -> [String; 2] {
+        let (texts, lang) = (texts(self.lang).advice, self.lang);
+        let Some(after) = &trial.after else { return Default::default() };
+        let pair = Pair { before: &advice.before, after };
+        let others = pair.measures().into_iter().filter(|it| *it != Measure::of(advice.harm.kind));
+        let better = others.map(|it| pair.row(it, lang)).filter(|row| row.trend.is_lt());
+        let worse = trial.costs(advice).into_iter().map(|shift| shift.row(lang));
+        let change = |Row { name, cells: [old, new], .. }| format!("{name} {old} → {new}");
+        let say = |text: fn(&AdviceTexts, &str) -> String, rows: Vec<Row>| {
+            let all = Vec::from_iter(rows.into_iter().map(change)).join(texts.separator);
+            if all.is_empty() { all } else { text(texts, &all) }
         };
-        [say(AdviceTexts::also, better), say(AdviceTexts::price, worse)]
+        [say(AdviceTexts::also, better.collect()), say(AdviceTexts::price, worse.collect())]
+    }
+}
+
+impl Trial {
+    /// What is worse with it, also with other seeds and timings; the worst first.
+    pub(super) fn costs(&self, advice: &Advice) -> Vec<Shift> {
+        let pair = self.after.as_deref().map(|after| Pair { before: &advice.before, after });
+        let mut all = pair.map(Pair::prices).unwrap_or_default();
+        all.retain(|shift| !self.accidents.contains(&shift.measure));
+        all
     }
 }

@@ -59,6 +59,11 @@ fn is_of_data(kind: Kind) -> bool {
 }
 
 impl Trial {
+    /// Whether it prevents its harm with only a part of another trial's changes.
+    pub(super) fn suffices_for(&self, other: &Trial) -> bool {
+        self.helps == Helps::Fully && self.changes.iter().all(|it| other.changes.contains(it))
+    }
+
     /// Whether it leaves less than a tenth of a harm.
     pub(super) fn nearly_ends(&self, harm: Harm, before: &Scorecards) -> bool {
         let left = self.after.as_deref().map(|after| harm.left(before, after));

@@ -18,10 +18,9 @@ pub struct Price {
     pub leaderless: Micros,
     /// How much longer the writes of the worst producer stopped, as `diff` says.
     pub stalled: Micros,
-    /// Median latency of acknowledgements, before and with the change. The longest latencies depend
-    /// on the failures rather than on the setting. It is that of the producer that the harm is
-    /// about, or the one that grew most. `None` if it grew by less than a tenth or a millisecond,
-    /// or if more records were acknowledged: those that were refused before have no latency.
+    /// Median latency of the records before the first fault, without and with the change. It is
+    /// that of the producer that the harm is about, or the one that grew most. `None` if it grew by
+    /// less than a tenth or a millisecond.
     pub latency: Option<(Micros, Micros)>,
 }
 
@@ -90,9 +89,7 @@ fn longer(micros: u64) -> Micros {
 
 fn latency(harm: Harm, before: &Scorecards, after: &Scorecards) -> Option<(Micros, Micros)> {
     let producers = concerned(harm, before, after);
-    let comparable =
-        producers.filter(|(before, after)| after.unsuccessful() >= before.unsuccessful());
-    most_grown(comparable.map(|(before, after)| (before.latency.p50, after.latency.p50)))
+    most_grown(producers.map(|(before, after)| (before.latency.p50, after.latency.p50)))
 }
 
 /// The figures, before and after, of the producer that the harm is about, or else of all.

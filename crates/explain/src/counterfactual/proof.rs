@@ -10,7 +10,6 @@ use highwater_trials::Runner;
 
 use super::remedies::Remedies;
 use super::settings::{topic_named, written};
-use super::storage::Remedy;
 use super::{Change, Measure, Owner};
 use crate::Diagnosed;
 use crate::causes::amount;
@@ -75,17 +74,20 @@ impl Change {
             Some(old)
         };
         match self {
-            Change::UncleanLeaderElection { topic, enable: false } => {
-                Some((on_topic(topic, ConfigKey::UncleanLeaderElectionEnable, 0)? != 0).to_string())
-            }
-            Change::MinInsyncReplicas { topic, value } => {
-                Some(on_topic(topic, ConfigKey::MinInsyncReplicas, (*value).into())?.to_string())
-            }
-            Change::Acks { producer, acks: Acks::All } => {
+            Change::Setting { key, value, of: Owner::Topic(topic) } => match (*key, &**value) {
+                ("unclean.leader.election.enable", "false") => Some(
+                    (on_topic(topic, ConfigKey::UncleanLeaderElectionEnable, 0)? != 0).to_string(),
+                ),
+                ("min.insync.replicas", _) => Some(
+                    on_topic(topic, ConfigKey::MinInsyncReplicas, value.parse().ok()?)?.to_string(),
+                ),
+                _ => None,
+            },
+            Change::Setting { key: "acks", of: Owner::Producer(producer), .. } => {
                 let own = schedule.producers.iter_mut().find(|own| own.name == *producer)?;
                 Some(std::mem::replace(&mut own.config.acks, Acks::All).to_string())
             }
-            Change::Measure(Measure::Storage(Remedy::LargerDisks(size))) => {
+            Change::Measure(Measure::LargerDisks(size)) => {
                 let limited = schedule.brokers.iter_mut().filter(|own| own.config.disk_size > 0);
                 limited
                     .map(|own| std::mem::replace(&mut own.config.disk_size, *size))
@@ -97,7 +99,10 @@ impl Change {
                     std::mem::replace(&mut own.process_time, *process_time)
                 })
             }
-            Change::Setting { key: "session.timeout.ms", value, of: Owner::Group(group) } => {
+            Change::Setting { key, value, of: Owner::Group(group) }
+            | Change::ShorterTimer { key, value, of: Owner::Group(group) }
+                if *key == "session.timeout.ms" =>
+            {
                 let new = Micros::from_secs(value.strip_suffix('s')?.parse().ok()?);
                 on_members(schedule, group, &|own| {
                     std::mem::replace(&mut own.session_timeout_ms, new)

@@ -3,18 +3,19 @@
 
 mod clients;
 mod cluster;
+mod faults;
 mod operator;
 mod rules;
+mod storage;
 
-use highwater_protocol::order::each_once;
+use highwater_protocol::order::{self, each_once};
 use highwater_scenario::Plan;
 use highwater_sim::Schedule;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::schedule::TopicSpec;
 
-pub(super) use operator::reaction_to;
-
 use super::Change;
+use super::settings::is_timeout;
 use crate::diagnosis::{Diagnosis, Remedy, RootCause};
 use crate::why::Why;
 
@@ -38,20 +39,25 @@ impl<'a> Remedies<'a> {
         self.schedule().topic_specs().nth(self.why.run().history().partition(id)?.topic.0.into())
     }
 
-    /// The edits against a harm, in the order of its remedies.
+    /// The edits against a harm, by their tiers, and within those in the order of its remedies.
     pub(crate) fn against(&self, kind: Kind) -> Vec<Edit> {
         let Some(harm) = self.diagnosis.harm(kind) else { return Vec::new() };
         let edits = harm.remedies.iter().flat_map(|remedy| match *remedy {
             Remedy::Against { rule, cause } => {
                 self.against_rule(&RootCause { rule, ..harm.causes[cause].clone() })
             }
-            Remedy::Undo(action) => vec![self.undo(action, kind)],
+            Remedy::LeaveOut(action) => vec![self.leave_out(action, kind)],
         });
+        let edits = edits.chain(self.against_faults(kind));
         let is_known = |change: &Change| {
             change.library(self.schedule()).is_none_or(|it| !it.lacks(change.setting().0))
         };
         let edits = edits.map(|edit| Vec::from_iter(edit.into_iter().filter(is_known)));
-        each_once(edits.filter(|edit| !edit.is_empty()))
+        let mut edits = each_once(edits.filter(|edit| !edit.is_empty()));
+        // A write that only waits longer is still held up.
+        let is_patience = |change: &Change| kind == Kind::Failed && is_timeout(change.setting().0);
+        order::sort_by_key(&mut edits, |edit| (edit[0].tier(), is_patience(&edit[0])));
+        edits
     }
 
     fn against_rule(&self, cause: &RootCause) -> Vec<Edit> {

@@ -94,6 +94,15 @@ pub(super) fn is_timeout(key: &str) -> bool {
     key.ends_with(".ms") || key.ends_with(".seconds")
 }
 
+/// The shortest length that people write for a timeout, and that is at least this long.
+pub(super) fn round_length(least: Micros) -> Micros {
+    const MILLIS: [u64; 6] = [10, 20, 50, 100, 200, 500];
+    const SECONDS: [u64; 12] = [1, 2, 3, 5, 10, 15, 30, 60, 120, 300, 600, 1_800];
+    let mut all = MILLIS.map(Micros::from_millis).into_iter().chain(SECONDS.map(Micros::from_secs));
+    let hours = Micros(least.0.next_multiple_of(Micros::from_secs(3_600).0));
+    all.find(|length| *length >= least).unwrap_or(hours)
+}
+
 /// A length as in a script.
 pub(super) fn written(length: Micros) -> String {
     Duration::from_micros(length.0).to_string()

@@ -1,19 +1,18 @@
 //! The advice that an operator reads first: one list for the run, in the order of the table.
 
-use crate::contrast::{Pair, Shift};
+use crate::contrast::Shift;
 use crate::message::harms;
 use highwater_sim::ledger::harms::{Scorecards, Unit};
 
-use highwater_protocol::Micros;
+use highwater_protocol::order;
 use highwater_scenario::Plan;
 use highwater_sim::ledger::harms::Kind;
-use highwater_words::{Lang, remedy, texts};
+use highwater_words::{Lang, count, remedy, texts};
 
 use super::writer::alike;
-use super::{Advice, AdviceWriter, Advisor, Burden, Change, Helps, Measure, Trial};
+use super::{Advice, AdviceWriter, Advisor, Burden, Change, Helps, Measure, Tier, Trial};
 use crate::contrast::Measure as Row;
 use crate::diagnosis::{Diagnosis, Normal, NormalWait, Rule};
-use crate::figures::rough_duration;
 use crate::message::{capital, join};
 use crate::why::Bug;
 
@@ -56,6 +55,12 @@ impl Advisor {
         tried.max_by_key(|(advice, trial)| (trial.helps != Helps::Not, advice.amount))
     }
 
+    /// The first pair against a kind of harm. It does more than any single setting.
+    fn pair_against(&self, kind: Kind) -> Option<(&Advice, &Trial)> {
+        let advice = self.advice().iter().find(|advice| advice.harm.kind == kind)?;
+        Some((advice, advice.pairs.iter().find(|pair| self.may_lead(pair))?))
+    }
+
     /// Whether a trial may lead: it weakens nothing, or only down to Kafka's usual setting.
     fn may_lead(&self, trial: &Trial) -> bool {
         !trial.weakens_durability || trial.changes[0].is_usual(&self.schedule)
@@ -74,7 +79,10 @@ impl Advisor {
             _ => Some(false),
         };
         let is_known = |kind: Kind| {
-            self.edits.iter().filter(|edit| edit.0 == kind).find_map(is_first) == Some(true)
+            let place = self.advice().iter().position(|advice| advice.harm.kind == kind);
+            let single = self.edits.iter().filter(|edit| edit.0 == kind).find_map(is_first);
+            self.pair_against(kind).is_some()
+                || single == Some(true) && !place.is_some_and(|place| self.awaits_pairs(place))
         };
         let needs_no_edit = self.is_only_normal()
             || matches!(self.opening, Some(Opening::Fencing | Opening::AbortByHand));
@@ -98,18 +106,15 @@ impl Advisor {
 
     /// The edits to advise. Trials only drop those that don't reduce their harm.
     pub fn recommended(&self) -> Vec<(&Advice, &Trial)> {
-        let singles = self.edits.iter().filter_map(|(kind, edit)| self.trial_of(*kind, edit));
-        let mut all = Vec::from_iter(singles.filter(|(_, trial)| trial.helps != Helps::Not));
-        if !all.iter().any(|(advice, trial)| self.is_of_first(advice) && self.may_lead(trial)) {
-            let pair = self.advice().first().and_then(|first| Some((first, first.pairs.first()?)));
-            all.splice(..0, pair);
-        }
-        // After a normal wait, only a timer is worth a thought.
-        let is_timer = |trial: &Trial| {
-            !matches!(trial.changes[0], Change::Measure(_)) && !trial.weakens_durability
-        };
-        all.retain(|(_, trial)| !self.is_only_normal() || is_timer(trial));
-        highwater_protocol::order::sort_by_key(&mut all, |(_, trial)| !self.may_lead(trial));
+        let of_kinds = self.edits.chunk_by(|one, next| one.0 == next.0).flat_map(|edits| {
+            let singles = edits.iter().filter_map(|(kind, edit)| self.trial_of(*kind, edit));
+            self.pair_against(edits[0].0).into_iter().chain(singles)
+        });
+        let mut all = Vec::from_iter(of_kinds.filter(|(_, trial)| trial.helps != Helps::Not));
+        // After a normal wait, only a timer is worth a thought, and only beside a repair.
+        let is_timer = |trial: &Trial| matches!(trial.changes[0], Change::ShorterTimer { .. });
+        all.retain(|(_, trial)| !self.is_only_normal() || is_timer(trial) && !self.is_normal());
+        order::sort_by_key(&mut all, |(_, trial)| !self.may_lead(trial));
         let mut listed: Vec<(&Advice, &Trial)> = Vec::new();
         // Line one names the second harm, so it gets its own edit even if another one ends it too.
         let mut second = self.second;
@@ -126,11 +131,17 @@ impl Advisor {
                 }
                 (false, may_lead) => same_kind == 0 && (!is_ended || may_lead && is_second),
             };
-            let is_new =
-                listed.iter().all(|(_, it)| !it.changes[0].is_of_same_setting(&trial.changes[0]));
+            let is_new = listed.iter().all(|(_, it)| {
+                let is_half = it.changes.contains(&trial.changes[0]) && !trial.suffices_for(it);
+                let is_same = it.changes[0].is_of_same_setting(&trial.changes[0]);
+                !is_same && !is_half && !it.suffices_for(trial)
+            });
             if has_room && is_new && listed.len() < EDITS_MAX {
                 listed.push((advice, trial));
             }
+        }
+        if let [_, rest @ ..] = &mut listed[..] {
+            order::sort_by_key(rest, |(_, trial)| trial.changes[0].tier() == Tier::Return);
         }
         listed
     }
@@ -197,22 +208,9 @@ impl Advisor {
             self.edits.first().is_some_and(|edit| edit.1 == trial.changes)
         });
         let (opening, has_edit) = match &self.opening {
-            Some(Opening::Normal(normal)) if self.is_normal() => match normal.wait {
-                NormalWait::Failover => (t.normal, false),
-                NormalWait::DroppedFollower => (t.normal_follower, false),
-                NormalWait::Rebalance => (t.normal_group, false),
-                NormalWait::StaticRestart => (t.normal_deploy, false),
-            },
             Some(Opening::Normal(normal)) => {
-                let text = if normal.wait == NormalWait::Failover {
-                    t.failover_itself
-                } else {
-                    t.wait_itself
-                };
-                (
-                    text,
-                    leading.is_some_and(|(advice, _)| !self.is_of_first(advice) && !normal.is_all),
-                )
+                let is_other = leading.is_some_and(|(advice, _)| !self.is_of_first(advice));
+                return (Some(self.normal_line(*normal, lang)), is_other && !normal.is_all);
             }
             Some(Opening::Fencing) => (t.fencing, false),
             Some(Opening::AbortByHand) => (t.abort_by_hand, false),
@@ -229,6 +227,20 @@ impl Advisor {
         };
         (Some(opening.to_owned()), has_edit)
     }
+
+    /// It says to change nothing only if no advice follows.
+    fn normal_line(&self, normal: Normal, lang: Lang) -> String {
+        let (t, many) = (remedy(lang), &count(normal.failures));
+        match (normal.wait, self.is_normal()) {
+            (NormalWait::Failover, true) => t.normal(many),
+            (NormalWait::Failover, false) if normal.is_all => t.normal_but_open(many),
+            (NormalWait::Failover, false) => t.failover_itself.to_owned(),
+            (NormalWait::DroppedFollower, true) => t.normal_follower.to_owned(),
+            (NormalWait::Rebalance, true) => t.normal_group.to_owned(),
+            (NormalWait::StaticRestart, true) => t.normal_deploy.to_owned(),
+            (_, false) => t.wait_itself.to_owned(),
+        }
+    }
 }
 
 impl AdviceWriter<'_> {
@@ -238,9 +250,8 @@ impl AdviceWriter<'_> {
         let words = texts(self.lang);
         let what = capital(self.order(&trial.changes) + words.why.full_stop);
         let Some(after) = &trial.after else { return what };
-        let kind = advice.harm.kind;
         let gain = self.gain(all, advice, trial, after);
-        let effect = match self.loss(&advice.before, after, kind) {
+        let effect = match self.loss(advice, trial, after) {
             Some(price) => t.but(&gain, &price),
             None => gain,
         };
@@ -269,10 +280,15 @@ impl AdviceWriter<'_> {
         let mut settings: Vec<Change> = Vec::new();
         for (_, same) in each {
             let order = same[0].conduct(self.lang).or_else(|| match &same[0] {
-                Change::ReplicationFactor { topic, factor, .. } => {
+                Change::ReplicationFactor { topic, factor } => {
                     Some(t.replicas(topic, &factor.to_string()))
                 }
-                Change::EligibleLeaderReplicas { on: true } => Some(t.eligible_replicas.to_owned()),
+                Change::Setting { key: "retries", .. } => {
+                    self.retries(same, self.is_only_one(&same[0])).map(|it| t.allow(&it))
+                }
+                Change::Setting { key: "eligible.leader.replicas.version", .. } => {
+                    Some(t.eligible_replicas.to_owned())
+                }
                 Change::Setting { key: "rewind", .. } => Some(t.rewind.to_owned()),
                 Change::Setting { key: "commit", .. } => {
                     Some(t.commit_after(&self.joined(same, list)))
@@ -284,7 +300,12 @@ impl AdviceWriter<'_> {
                 None => settings.extend_from_slice(same),
             }
         }
-        orders.extend((!settings.is_empty()).then(|| t.set(&self.joined(&settings, list))));
+        if !settings.is_empty() {
+            let place = if settings[0] == changes[0] { 0 } else { orders.len() };
+            let between =
+                if alike(&settings).count() > 2 { texts(self.lang).advice.list } else { list };
+            orders.insert(place, t.set(&self.joined(&settings, between)));
+        }
         let text = orders.into_iter().reduce(|all, next| t.and(&all, &next)).unwrap_or_default();
         if changes[1..].iter().any(is_implied) { t.throughout(&text) } else { text }
     }
@@ -322,10 +343,11 @@ impl AdviceWriter<'_> {
     }
 
     /// The worst of what gets worse.
-    fn loss(&self, before: &Scorecards, after: &Scorecards, kind: Kind) -> Option<String> {
-        let t = remedy(self.lang);
-        let Shift { measure: row, client, cells: [old, new] } = Pair { before, after }.price()?;
-        let is_new = old == rough_duration(Micros::ZERO);
+    fn loss(&self, advice: &Advice, trial: &Trial, after: &Scorecards) -> Option<String> {
+        let (t, before, kind) = (remedy(self.lang), &advice.before, advice.harm.kind);
+        let mut costs = trial.costs(advice).into_iter();
+        let Shift { measure: row, client, cells: [old, new], is_new } =
+            costs.find(|cost| cost.measure != Row::Latency || cost.client.is_none())?;
         Some(match (row, client) {
             (Row::Harm(Kind::Writes), None) if is_new => t.writes_stop(&new),
             (Row::Harm(Kind::Writes), None) => t.writes_stop_longer(&new, &old),

@@ -30,11 +30,8 @@ impl<'a> AdviceWriter<'a> {
         lines.extend(advice.ranked().map(|trial| self.marked(advice, trial)));
         lines.extend(self.conclusion(advice));
         lines.extend(advice.pairs.iter().map(|trial| self.marked(advice, trial)));
-        let none = advice.remedies().next().is_none() && advice.singles.len() > 1;
-        lines.extend(match advice.is_incomplete {
-            true => Some(texts.incomplete.to_owned()),
-            false => none.then(|| texts.no_pair.to_owned()),
-        });
+        let is_open = advice.is_incomplete && advice.remedies().next().is_none();
+        lines.extend(is_open.then(|| texts.incomplete.to_owned()));
         lines
     }
 
@@ -107,8 +104,7 @@ impl<'a> AdviceWriter<'a> {
         if trial.helps == Helps::Not && !is_worse {
             return format!("{verdict}{weaker}");
         }
-        let [gains, price] =
-            after.map(|after| self.side_effects(harm, before, after)).unwrap_or_default();
+        let [gains, price] = self.side_effects(advice, trial);
         let mut costs: Vec<&str> = trial.changes.iter().filter_map(|it| it.cost(texts)).collect();
         costs.dedup();
         let is_measure = trial.changes.iter().all(|it| matches!(it, Change::Measure(_)));
@@ -121,19 +117,24 @@ impl<'a> AdviceWriter<'a> {
             Burden::NeedsAll => texts.needs_all,
         };
         let unseen = costs.concat() + unseen;
-        let free = if price.is_empty() && !is_measure && weaker.is_empty() && unseen.is_empty() {
-            texts.at_no_price
-        } else {
-            ""
-        };
+        let has_price = !price.is_empty() || !trial.accidents.is_empty() || !unseen.is_empty();
+        let is_free = !has_price && !is_measure && !trial.weakens_durability;
+        let free = if is_free { texts.at_no_price } else { "" };
         format!("{verdict}{gains}{price}{free}{unseen}{weaker}")
     }
 
     /// Changes by name: `acks=all for producer web`.
     pub fn changes(&self, changes: &[Change]) -> String {
         let texts = texts(self.lang).advice;
+        if changes.iter().all(|it| matches!(it, Change::Setting { of: super::Owner::Cluster, .. }))
+        {
+            return self.joined(changes, texts.list);
+        }
         let mut named = alike(changes).map(|same| {
             let [change] = same else { return self.joined(same, texts.effect_also) };
+            if let Some(retries) = self.retries(same, false) {
+                return retries;
+            }
             let (key, value) = change.setting();
             let setting = format!("{}={value}", change.key(self.schedule, key));
             match change {

@@ -1,7 +1,7 @@
 //! Whether Kafka did what it is meant to do after a failure.
 
 use crate::settings::default_of;
-use highwater_protocol::{Micros, NodeId};
+use highwater_protocol::{Micros, NodeId, order};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::waits::{Wait, WaitKind};
 
@@ -12,6 +12,8 @@ use crate::why::{FaultKind, Source, Why};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Normal {
     pub wait: NormalWait,
+    /// At how many instants the faults behind the normal waits began.
+    pub failures: usize,
     /// Whether every other obstacle was normal too, and nothing else went wrong.
     pub is_all: bool,
 }
@@ -45,7 +47,9 @@ impl Why<'_> {
         }
         let is_all = unusual.is_empty()
             && diagnosis.assessment.harms.stated().all(|harm| harm.kind.is_time());
-        Some(Normal { wait, is_all })
+        let usual = diagnosis.obstacles.iter().filter(|it| self.normal_wait(it).is_some());
+        let times = usual.filter_map(|it| Some(it.faults().last()?.time));
+        Some(Normal { wait, failures: order::distinct(times).len().max(1), is_all })
     }
 
     fn normal_wait(&self, obstacle: &Obstacle) -> Option<NormalWait> {
@@ -67,13 +71,10 @@ impl Why<'_> {
             let wait = if is_static { NormalWait::StaticRestart } else { NormalWait::Rebalance };
             return (is_planned && !obstacle.has_wait(WaitKind::Processing)).then_some(wait);
         }
-        // A pause or a slow disk has a cure, and a planned stop should cost no timer.
-        let is_sudden = faults.iter().all(|fault| {
-            matches!(
-                fault.kind,
-                FaultKind::Crashed(_) | FaultKind::LostPower(_) | FaultKind::Cut(_)
-            )
-        });
+        // A pause, a cut or a slow disk has a cure, and a planned stop should cost no timer.
+        let is_sudden = faults
+            .iter()
+            .all(|it| matches!(it.kind, FaultKind::Crashed(_) | FaultKind::LostPower(_)));
         if !is_sudden || !self.ends_with_usual_timer(obstacle) {
             return None;
         }

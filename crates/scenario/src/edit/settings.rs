@@ -3,7 +3,7 @@
 
 use super::control::{Change, Control, Place, Source, add_line, ids, places, rewrite, spare};
 use super::replacement::{Replacement, keep_columns, replace, without_line, without_words};
-use crate::ast::{Action, ConfigTarget, Ids, Line, Script, Setting, Statement};
+use crate::ast::{Action, ConfigTarget, Ids, Line, Script, Statement};
 use crate::keys::{self, Kind};
 use crate::literal::Duration;
 use crate::parse::parse;
@@ -200,19 +200,6 @@ pub fn drop_unclean_elections(text: &str) -> String {
         let unclean = |action: &Action| matches!(action, Action::Elect { unclean: true, .. });
         let lines = actions(script).filter(|(_, action)| unclean(action));
         lines.map(|(line, _)| without_line(text, line)).collect()
-    })
-}
-
-/// Has every rolling restart wait until the last broker is in sync.
-pub fn restart_in_sync(text: &str) -> String {
-    edit(text, |script| {
-        let rolls = actions(script).filter_map(|(_, action)| match action {
-            Action::Roll { settings, .. } | Action::Restart { settings, .. } => {
-                Setting::find(settings, "wait")
-            }
-            _ => None,
-        });
-        rolls.map(|wait| without_words(text, wait.span().range())).collect()
     })
 }
 

@@ -3,7 +3,7 @@
 use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::Verdict;
 use highwater_explain::causes::Kind;
-use highwater_explain::counterfactual::{AdviceWriter, Advisor, Change, Measure, Work};
+use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work};
 use highwater_explain::diagnosis::{RootCause, Rule, WaitCause};
 use highwater_explain::message::story::Step;
 use highwater_explain::why::StageKind;
@@ -191,10 +191,10 @@ fn advice_keeps_crashes_and_never_leads_with_weaker_durability() {
         let warned = lines.iter().filter(|line| line.starts_with('⚠')).count();
         claims.check("each has its warning", weaker == warned, &lines);
         for (_, trial) in advisor.recommended() {
-            // A kill during a recovery is the mistake itself.
-            let is_of_recovery = matches!(trial.changes[0], Change::Measure(Measure::Storage(_)));
+            // A crash loop, or a kill during a recovery, is the mistake itself.
+            let is_mistake = trial.changes[0].setting().0 == "crash";
             let after = highwater_scenario::compile(&trial.script).plan.unwrap().schedule;
-            let is_kept = is_of_recovery || crashes(&after) >= crashes(schedule);
+            let is_kept = is_mistake || crashes(&after) >= crashes(schedule);
             claims.check("a crash stays", is_kept, &trial.changes);
         }
         let producers = &case.outcome.producers;

@@ -72,6 +72,15 @@ impl Aimed {
     }
 }
 
+impl Action {
+    /// The same action on broker `new` in the place of `old`; `None` if it isn't about `old`.
+    pub fn on_other(&self, old: NodeId, new: NodeId) -> Option<Action> {
+        let mut action = self.clone();
+        *brokers_in(&mut action).into_iter().flatten().find(|node| **node == old)? = new;
+        Some(action)
+    }
+}
+
 /// In the order of [`Aimed::holders`].
 fn brokers_in(action: &mut Action) -> [Option<&mut NodeId>; 2] {
     use Action::*;

@@ -104,9 +104,7 @@ fn a_rolling_restart_first_waits_for_the_isr() {
 #[test]
 fn a_shorter_session_has_its_price() {
     let script = on_three("producer p rate=5/s\nat 5s crash broker 3\nrun 30s");
-    advice(&script)
-        .says(&["broker.session.timeout.ms=4.5s", "get a broker fenced"])
-        .lacks("acks=1");
+    advice(&script).says(&["broker.session.timeout.ms=5s", "get a broker fenced"]).lacks("acks=1");
 }
 
 #[test]
@@ -118,7 +116,7 @@ fn crashes_are_no_planned_restart() {
         at 25s crash broker 1 for 5s
         run 60s",
     );
-    advice(&script).says(&["stopped"]).lacks("stop each broker cleanly");
+    advice(&script).says(&["stopped"]).lacks("Restart each broker");
 }
 
 #[test]

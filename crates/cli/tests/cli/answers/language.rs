@@ -67,9 +67,9 @@ fn a_repeated_line_is_one_step_and_its_cure_leaves_nothing_of_it() {
 }
 
 #[test]
-fn the_cure_of_a_repeated_fault_on_a_role_is_about_that_role() {
+fn the_cure_of_a_repeated_fault_on_a_role_names_the_brokers_that_had_it() {
     let script = format!("{CLUSTER}at 5s pause leader of orders/0 for 12s every 30s\nrun 2m");
-    let advice = "Find out why the leader pauses, and cure that. Writes aren't held up then.";
+    let advice = "Find out why brokers 1 and 2 pause, and cure that. Writes aren't held up then.";
     assert_says(&ask("advise", &script).0, advice);
 }
 

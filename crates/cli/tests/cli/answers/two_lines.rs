@@ -95,7 +95,7 @@ fn an_open_bug_has_its_workaround() {
         ("late-metadata-forgets-proposal", "Repair the link"),
         ("raised-minimum", "only while all replicas are in sync"),
         ("removed-replica", "Never reassign to fewer"),
-        ("skipped-marker", "wait until it is back in the ISR"),
+        ("skipped-marker", "only when the last one is back in sync"),
     ] {
         example("advise", name).piece(1).begins("No release fixes this yet.").says(&[workaround]);
     }
@@ -114,23 +114,24 @@ fn no_first_advice_does_harm() {
 }
 
 #[test]
-fn a_normal_failover_needs_no_change_and_its_timer_comes_second() {
+fn a_normal_failover_needs_no_change() {
     let normal = "This is a normal failover: change nothing.";
     for name in ["article-example", "five-brokers"] {
         example("advise", name).piece(1).begins(normal);
     }
-    // No leader changes in these.
+    // A cut link has a cure.
     for name in ["acks-all-waits-for-isr", "lagging-follower"] {
-        example("advise", name).lacks("failover").piece(1).says(&["change nothing"]);
+        example("advise", name).lacks("failover").piece(1).says(&["the link", "repair it"]);
     }
     // Their brokers never return.
     for name in ["leader-crashed", "controller-crashed", "coordinator-fails-over"] {
         let answer = example("advise", name);
-        answer.lacks("change nothing").piece(1).begins("The failover itself is normal. Bring");
+        answer.lacks("change nothing").piece(1).begins("This is a normal failover. Bring");
     }
     let script = on_three("kafka 2.8\nproducer p rate=5/s\nat 6s crash broker 1 for 25s\nrun 50s");
     let answer = answers(&script, "zookeeper.session.timeout.ms (18 s)", normal);
-    answer.lacks("Upgrade").piece(2).says(&["session.timeout.ms=9s", "get a broker fenced"]);
+    answer.lacks("Upgrade").lacks("Set ");
+    ask("advise --all", &script).says(&["session.timeout.ms=10s", "get a broker fenced"]);
     // With a session that is longer than Kafka's own, there is something to change.
     let script = "controller 101 broker.session.timeout.ms=30s\ntopic t replicas=[1,2,3]
         producer p rate=5/s\nat 6s crash broker 1\nrun 50s";

@@ -13,7 +13,7 @@ use highwater_sim::schedule::{ConsumerSpec, ProducerSpec};
 use highwater_sim::waits::{WaitKind, Waiter};
 
 use super::{Edit, Remedies};
-use crate::counterfactual::settings::{extremes, topic_of, written};
+use crate::counterfactual::settings::{extremes, round_length, topic_of, written};
 use crate::counterfactual::{Change, Measure, Owner, groups};
 use crate::diagnosis::{RootCause, WaitCause};
 use crate::pace::Pace;
@@ -25,6 +25,10 @@ const BUFFER: u64 = 32 << 20;
 
 fn set(producer: &ProducerSpec, key: &'static str, value: &str) -> Change {
     Change::Setting { key, value: value.to_owned(), of: Owner::Producer(producer.name.clone()) }
+}
+
+fn unlimited_retries(producer: &ProducerSpec) -> Change {
+    set(producer, "retries", &NO_LIMIT.to_string())
 }
 
 impl<'a> Remedies<'a> {
@@ -72,16 +76,15 @@ impl<'a> Remedies<'a> {
     pub(crate) fn retries(&self, cause: &RootCause) -> Edit {
         let few = self.producers(cause).into_iter().filter(|own| own.config.retries < NO_LIMIT);
         let few = few.filter(|own| own.config.acks != Acks::None);
-        few.map(|own| Change::Retries { producer: own.name.clone() }).collect()
+        few.map(unlimited_retries).collect()
     }
 
     pub(crate) fn acks_all(&self, cause: &RootCause) -> Edit {
         let mut weak = self.producers(cause);
         weak.retain(|own| own.config.acks != Acks::All);
-        let acks =
-            weak.iter().map(|own| Change::Acks { producer: own.name.clone(), acks: Acks::All });
+        let acks = weak.iter().map(|own| set(own, "acks", "all"));
         let without = weak.iter().filter(|own| own.config.retries == 0);
-        acks.chain(without.map(|own| Change::Retries { producer: own.name.clone() })).collect()
+        acks.chain(without.map(|own| unlimited_retries(own))).collect()
     }
 
     pub(crate) fn idempotence(&self, cause: &RootCause) -> Edit {
@@ -130,25 +133,43 @@ impl<'a> Remedies<'a> {
         all.map(|own| set(own, "batch.size", "1000000")).collect()
     }
 
-    /// A whole number of minutes that outlasts the run.
+    /// A round length that outlasts the run.
     fn whole_run(&self) -> Micros {
-        Micros(self.schedule().end.0.next_multiple_of(60_000_000))
+        round_length(Micros(self.schedule().end.0))
+    }
+
+    /// A timeout that outlasts a producer's outage: Kafka's default, if that is enough.
+    fn longer_timeout(&self, own: &ProducerSpec, key: &'static str, now: Micros) -> Change {
+        let mut cards = self.diagnosis.assessment.scorecards().of(harms::Owner::Producer);
+        let card = cards.find(|card| card.name == own.name);
+        let outage = card.map(|card| card.outages.time + card.slow.time).unwrap_or_default();
+        let default = default_of(key).filter(|default| *default > now.max(outage));
+        set(own, key, &written(default.unwrap_or(round_length(now + outage.max(now)))))
     }
 
     pub(crate) fn patience(&self, cause: &RootCause) -> Vec<Edit> {
         let all = self.producers(cause);
-        let stages = &cause.evidence.stages;
-        let small = all.iter().filter(|own| {
-            own.config.buffer_memory < BUFFER && cause.evidence.stage(StageKind::Blocked).is_some()
-        });
-        let timers =
-            stages.iter().filter(|own| matches!(own.kind, StageKind::Expired | StageKind::Blocked));
-        let longer = timers.filter_map(|stage| {
-            let (setting, index) = stage.setting.zip(self.why.run().producer_index(stage.node))?;
-            let length = written(Micros(setting.number()) + self.whole_run());
-            Some(set(&self.schedule().producers[index], setting.key, &length))
-        });
+        let is_blocked = cause.evidence.stage(StageKind::Blocked).is_some();
+        let small = all.iter().filter(|own| is_blocked && own.config.buffer_memory < BUFFER);
         let buffers = small.map(|own| set(own, "buffer.memory", &BUFFER.to_string())).collect();
+        let longer = cause.evidence.stages.iter().filter_map(|stage| {
+            let own = &self.schedule().producers[self.why.run().producer_index(stage.node)?];
+            let (key, now) = match stage.kind {
+                StageKind::Expired | StageKind::Blocked => {
+                    stage.setting.map(|setting| (setting.key, Micros(setting.number())))?
+                }
+                // With more retries, these records would wait for this timeout.
+                StageKind::OutOfRetries if own.config.expires_in_queue => {
+                    ("request.timeout.ms", own.config.request_timeout_ms)
+                }
+                StageKind::OutOfRetries => {
+                    let (key, now) = ("delivery.timeout.ms", own.config.delivery_timeout_ms);
+                    (Some(now) < default_of(key)).then_some((key, now))?
+                }
+                _ => return None,
+            };
+            Some(self.longer_timeout(own, key, now))
+        });
         vec![self.retries(cause), buffers, order::each_once(longer)]
     }
 
@@ -205,7 +226,8 @@ impl<'a> Remedies<'a> {
             .map(|fault| fault.overlap((fault.time, self.why.run().now())));
         let default =
             default_of(setting.key).filter(|own| own.0 > setting.number() && Some(*own) > absence);
-        let value = written(default.unwrap_or(self.whole_run()));
+        let enough = absence.map(|away| round_length(away + Micros(setting.number())));
+        let value = written(default.or(enough).unwrap_or(self.whole_run()));
         match setting.source {
             _ if setting.key.starts_with("group.") => {
                 vec![Change::Setting {

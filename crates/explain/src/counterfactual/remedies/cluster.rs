@@ -4,12 +4,12 @@ use crate::settings::default_of;
 use highwater_protocol::group::OFFSETS_TOPIC;
 use highwater_protocol::metadata::ConfigKey;
 use highwater_protocol::order::each_once;
-use highwater_protocol::{Event, Micros, NodeId, order};
+use highwater_protocol::{Micros, NodeId, order};
 use highwater_sim::waits::{Wait, WaitKind};
 
 use super::{Edit, Remedies};
-use crate::counterfactual::settings::{min_insync_replicas, written};
-use crate::counterfactual::{Change, Measure, Owner, groups, racks, shape, storage};
+use crate::counterfactual::settings::{min_insync_replicas, round_length, written};
+use crate::counterfactual::{Change, Measure, Owner, groups, racks, shape};
 use crate::diagnosis::{RootCause, Rule, WaitCause};
 use crate::why::{Because, Bug, FaultKind, StageKind, Unclean};
 
@@ -29,9 +29,13 @@ impl Remedies<'_> {
         !self.schedule().environment.omitted.not_in_release.contains(&key)
     }
 
+    fn on_topic(&self, cause: &RootCause, key: &'static str, value: impl ToString) -> Edit {
+        let of = self.topic(cause).map(|topic| Owner::Topic(topic.name.clone()));
+        Vec::from_iter(of.map(|of| Change::Setting { key, value: value.to_string(), of }))
+    }
+
     fn unclean(&self, cause: &RootCause, enable: bool) -> Edit {
-        let topic = self.topic(cause).map(|topic| topic.name.clone());
-        Vec::from_iter(topic.map(|topic| Change::UncleanLeaderElection { topic, enable }))
+        self.on_topic(cause, "unclean.leader.election.enable", enable)
     }
 
     pub(crate) fn no_unclean(&self, cause: &RootCause) -> Edit {
@@ -48,12 +52,12 @@ impl Remedies<'_> {
     }
 
     fn minimum(&self, cause: &RootCause, new: impl Fn(u16) -> u16) -> Edit {
-        let change = self.topic(cause).and_then(|topic| {
+        let key = "min.insync.replicas";
+        let value = self.topic(cause).filter(|_| self.has(key)).and_then(|topic| {
             let value = new(min_insync_replicas(self.schedule(), topic));
-            let is_possible = (1..=topic.replication_factor()).contains(&value);
-            is_possible.then(|| Change::MinInsyncReplicas { topic: topic.name.clone(), value })
+            (1..=topic.replication_factor()).contains(&value).then_some(value)
         });
-        Vec::from_iter(change.filter(|_| self.has("min.insync.replicas")))
+        value.map_or_else(Vec::new, |value| self.on_topic(cause, key, value))
     }
 
     /// Of three or more replicas, one stays spare.
@@ -93,7 +97,7 @@ impl Remedies<'_> {
             true if topic == OFFSETS_TOPIC => {
                 Some(Change::OffsetsReplicas { before, factor, brokers })
             }
-            true => Some(Change::ReplicationFactor { topic, factor, brokers }),
+            true => Some(Change::ReplicationFactor { topic, factor }),
             false => new.map(|broker| Change::AnotherBroker { topic, factor, broker }),
         })
     }
@@ -159,14 +163,12 @@ impl Remedies<'_> {
     }
 
     pub(crate) fn flush(&self, cause: &RootCause) -> Edit {
-        let topic = self.topic(cause).filter(|_| !self.without_power(cause).is_empty());
-        Vec::from_iter(topic.map(|topic| Change::FlushEveryRecord { topic: topic.name.clone() }))
+        let had_power = self.without_power(cause).is_empty();
+        if had_power { Vec::new() } else { self.on_topic(cause, "flush.messages", 1) }
     }
 
-    /// If there are at most so many now.
-    pub(crate) fn more_controllers(&self, most: usize) -> Edit {
-        let is_few = self.schedule().controller_ids().len() <= most;
-        Vec::from_iter(shape::more_controllers(self.schedule()).filter(|_| is_few))
+    pub(crate) fn more_controllers(&self) -> Edit {
+        Vec::from_iter(shape::more_controllers(self.schedule()))
     }
 
     /// Of two sites, one has the majority of the controllers.
@@ -196,7 +198,7 @@ impl Remedies<'_> {
     fn fix(&self, bug: Bug) -> Edit {
         match bug {
             Bug::NoEligibleReplicas if self.has("eligible.leader.replicas.version") => {
-                vec![Change::EligibleLeaderReplicas { on: true }]
+                on_cluster("eligible.leader.replicas.version", "1")
             }
             Bug::SharedProducerEpoch if self.has("transaction.version") => {
                 on_cluster("transaction.version", "2")
@@ -234,25 +236,6 @@ impl Remedies<'_> {
         } else {
             Vec::new()
         }
-    }
-
-    pub(crate) fn storage(&self, cause: &RootCause) -> Vec<Edit> {
-        let run = self.why.run();
-        let phases = cause.wait.iter().flat_map(|wait| &wait.obstacle.phases);
-        let mut waits = phases.flat_map(|phase| &phase.phase.chain);
-        let Some(wait) = waits.find(|wait| Rule::of_wait(wait.kind) == Some(cause.rule)) else {
-            return Vec::new();
-        };
-        let found = run.history().holdups.iter().find(|(_, node, event)| match event {
-            Event::DiskFull { .. } => cause.rule == Rule::Disk && *node == wait.node,
-            Event::RecoveryStarted { .. } => cause.rule == Rule::Recovery && *node == wait.node,
-            _ => cause.rule == Rule::Throttle && matches!(event, Event::Throttled { .. }),
-        });
-        let all = found
-            .into_iter()
-            .flat_map(|(time, node, event)| storage::against(run, *time, *node, *event));
-        let all = all.flatten().map(|remedy| vec![Change::Measure(Measure::Storage(remedy))]);
-        all.chain((cause.rule != Rule::Throttle).then(|| self.three_replicas(cause))).collect()
     }
 
     /// The timer that ended the obstacle, or would have, for each client that it held up.
@@ -301,18 +284,18 @@ impl Remedies<'_> {
             (_, Some(index)) => groups::owner(self.schedule(), index),
             _ => Owner::Cluster,
         };
-        let half = Micros((now.0 / 2_000).max(1) * 1_000);
+        let half = round_length(now / 2);
         let new = match key {
             // Somebody has shortened it already, as far as they dared.
             _ if of == Owner::Cluster && now < default => return None,
-            "replica.lag.time.max.ms" if now == default => return Some(Change::ReplicaLag),
+            "replica.lag.time.max.ms" if now == default => SHORT,
             _ if now > default && (of == Owner::Cluster || default < SHORT) => default,
             "broker.session.timeout.ms" | "zookeeper.session.timeout.ms" => half,
             _ if now > SHORT => SHORT,
             "session.timeout.ms" => Some(SHORTEST_SESSION).filter(|least| *least < now)?,
             _ => half,
         };
-        Some(Change::Setting { key, value: written(new), of })
+        (new < now).then(|| Change::ShorterTimer { key, value: written(new), of })
     }
 
     /// Kafka's defaults, where a topic keeps less, and then the oldest record that is left.
@@ -321,10 +304,7 @@ impl Remedies<'_> {
         let settings = || cause.evidence.reasons.iter().flat_map(|reason| &reason.settings);
         let longer =
             limits.into_iter().filter(|(key, _)| settings().any(|own| own.key == key.name()));
-        let longer = longer.filter_map(|(key, value)| {
-            let of = Owner::Topic(self.topic(cause)?.name.clone());
-            Some(Change::Setting { key: key.name(), value: value.to_owned(), of })
-        });
+        let longer = longer.flat_map(|(key, value)| self.on_topic(cause, key.name(), value));
         vec![longer.collect(), self.on_reader(cause, "auto.offset.reset", "earliest")]
     }
 }

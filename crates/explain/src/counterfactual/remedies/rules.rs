@@ -4,7 +4,7 @@ use super::{Edit, Remedies};
 use crate::diagnosis::{RootCause, Rule};
 
 impl Remedies<'_> {
-    /// Those that remove the obstacle come first, then timers, then more machines.
+    /// Within a tier, those that remove the obstacle come first, and more machines last.
     #[expect(clippy::too_many_lines, reason = "a flat match over all rules")]
     pub(super) fn of_rule(&self, cause: &RootCause) -> Vec<Edit> {
         match cause.rule {
@@ -35,8 +35,7 @@ impl Remedies<'_> {
             Rule::WrittenAnyway => vec![[self.retries(cause), self.idempotence(cause)].concat()],
             Rule::TooLarge => self.sizes(cause),
             Rule::GaveUp => self.patience(cause),
-            Rule::Disk => [vec![self.repair(cause)], self.storage(cause)].concat(),
-            Rule::Recovery | Rule::Throttle => self.storage(cause),
+            Rule::Disk | Rule::Recovery | Rule::Throttle => self.storage(cause),
             Rule::NoSpare => {
                 vec![
                     self.usual_minimum(cause),
@@ -46,48 +45,35 @@ impl Remedies<'_> {
                     self.lower_minimum(cause),
                 ]
             }
-            Rule::Hurried => vec![self.wait_for_isr(cause), self.lower_minimum(cause)],
-            Rule::TooFew => {
-                let first = vec![
-                    self.eligible_replicas(cause),
-                    self.one_at_a_time(cause),
-                    self.spread(cause),
-                    self.another_rack(cause),
-                ];
-                let last = vec![
-                    self.repair(cause),
-                    self.three_replicas(cause),
-                    self.one_more_replica(cause),
-                    self.lower_minimum(cause),
-                    self.allow_unclean(cause),
-                ];
-                [first, self.bring_back(cause), last].concat()
-            }
-            Rule::Quorum => {
-                let first = vec![self.third_site(), self.more_controllers(2), self.repair(cause)];
-                [first, self.bring_back(cause), vec![self.more_controllers(4)]].concat()
-            }
+            Rule::Hurried => [self.wait_for_isr(cause), vec![self.lower_minimum(cause)]].concat(),
+            Rule::TooFew => vec![
+                self.eligible_replicas(cause),
+                self.one_at_a_time(cause),
+                self.spread(cause),
+                self.another_rack(cause),
+                self.three_replicas(cause),
+                self.one_more_replica(cause),
+                self.lower_minimum(cause),
+                self.allow_unclean(cause),
+            ],
+            Rule::Quorum => vec![self.third_site(), self.more_controllers()],
             Rule::Slow => {
-                vec![self.repair(cause), self.stop_blocking(cause), self.larger_batches(cause)]
+                vec![self.wider_links(cause), self.stop_blocking(cause), self.larger_batches(cause)]
             }
             Rule::OldLeader => vec![self.shorter_timer(cause)],
             Rule::NewSession | Rule::BrokerSession => {
-                vec![self.controlled_shutdown(cause), self.repair(cause), self.shorter_timer(cause)]
+                vec![self.controlled_shutdown(cause), self.shorter_timer(cause)]
             }
             Rule::Follower => {
-                vec![self.repair(cause), self.shorter_timer(cause), self.stop_blocking(cause)]
+                vec![self.wider_links(cause), self.shorter_timer(cause), self.stop_blocking(cause)]
             }
-            Rule::Unreachable => {
-                [vec![self.near_replica(cause), self.repair(cause)], self.bring_back(cause)]
-                    .concat()
-            }
+            Rule::Unreachable => vec![self.near_replica(cause)],
             Rule::Reset => [vec![self.keep_up(cause)], self.retention(cause)].concat(),
             Rule::MemberRemoved => vec![self.fewer_records(cause), self.longer_timer(cause)],
             Rule::Commits => self.commits(cause),
             Rule::Rebalance => {
                 vec![
                     self.static_member(cause),
-                    self.repair(cause),
                     self.shorter_timer(cause),
                     self.fewer_records(cause),
                 ]
@@ -99,11 +85,9 @@ impl Remedies<'_> {
             Rule::ReadUncommitted => vec![self.read_committed(cause)],
             Rule::TakenOver => vec![self.own_id(cause)],
             Rule::TransactionTimeout => self.transaction_lengths(cause),
-            Rule::OpenTransaction => [
-                self.bring_back(cause),
-                vec![self.shorter_transactions(cause), self.shorter_timer(cause)],
-            ]
-            .concat(),
+            Rule::OpenTransaction => {
+                vec![self.shorter_transactions(cause), self.shorter_timer(cause)]
+            }
             Rule::Handover | Rule::LostMarker | Rule::Deleted => Vec::new(),
         }
     }

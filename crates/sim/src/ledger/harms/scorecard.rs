@@ -43,6 +43,8 @@ pub struct Scorecard {
     pub sent: RecordCounts,
     /// How many records were acknowledged late.
     pub late: u64,
+    /// How many of the pending records fail, if a trial has run on to find that out.
+    pub failing_later: Option<u64>,
     pub processed: GroupOutcome,
     /// Records that were processed but not committed, in partitions whose member is out at the end.
     /// Whoever takes those partitions over will process them again.
@@ -104,7 +106,8 @@ impl Scorecard {
     /// The records without a response at the end, if writes have stopped or are slow then.
     /// Otherwise they are about to get through.
     pub fn stranded(&self) -> u64 {
-        if self.outages.is_open || self.slow.is_open { self.sent.pending } else { 0 }
+        let is_stuck = self.outages.is_open || self.slow.is_open;
+        self.failing_later.unwrap_or(if is_stuck { self.sent.pending } else { 0 })
     }
 
     /// The records that were refused, timed out or are stranded.
