@@ -16,7 +16,7 @@ use super::rewrite::{lengthened, without_roles};
 use super::settings::weakens_durability;
 use super::{Burden, Change, GroupPrice, Harm, Helps, Price, Trial, merit};
 use crate::Analysis;
-use crate::contrast::Pair;
+use crate::contrast::{Measure, Pair};
 use crate::rolling::Rolling;
 
 /// The work between two pauses is about that of so many events.
@@ -48,8 +48,8 @@ pub(super) struct Lab {
     /// The script with the brokers that had its roles. In a trial, the same machines fail.
     fixed: String,
     schedule: Schedule,
-    /// For each producer, how many records were acknowledged before anything happened to them.
-    calm_records: Vec<i64>,
+    /// For each producer, the time of the first fault that its records met.
+    calm_until: Vec<Time>,
     /// The run's scorecards, as trials are compared with them.
     before: RefCell<Arc<Scorecards>>,
     /// By script, and by the distance of the seed.
@@ -65,7 +65,7 @@ impl Lab {
             script: script.to_owned(),
             schedule: Schedule { seed: plan.schedule.seed, end: plan.schedule.end, ..schedule },
             fixed,
-            calm_records: calm_records(run),
+            calm_until: calm_until(run),
             before: RefCell::default(),
             known: RefCell::default(),
         };
@@ -149,7 +149,10 @@ impl Lab {
             let Some(new) = cards(script).await else { return trial.helps = Helps::Not };
             trial.helps = trial.helps.max(merit::helps(harm, &old, &new));
             let here = costs(&old, &new);
-            trial.accidents.extend(costs(&before, &after).iter().filter(|it| !here.contains(it)));
+            // Timers add noise, so a fiftieth more is enough to confirm a cost.
+            let holds =
+                |it: &Measure| here.contains(it) || it.amount(&new) * 50 > it.amount(&old) * 51;
+            trial.accidents.extend(costs(&before, &after).into_iter().filter(|it| !holds(it)));
         }
     }
 
@@ -206,12 +209,14 @@ impl Lab {
         self.before().amount(Kind::Failed) > 0 && records.any(|records| records.unanswered)
     }
 
-    /// Gives each producer the median latency of the same records in every run: those before the
-    /// first fault. A later release's `linger.ms` is no cost of its fix, so that is left out.
+    /// Gives each producer the median latency of the same records in every run: those that were
+    /// acknowledged before the first fault.
+    /// A later release's `linger.ms` is no cost of its fix, so that is left out.
     fn with_usual_latency(&self, mut cards: Scorecards, run: &Run) -> Scorecards {
         for card in cards.cards.iter_mut().filter(|card| card.owner == Owner::Producer) {
             let index = usize::from(card.index);
-            let (own, records) = (&run.history().producers[index], self.calm_records[index]);
+            let own = &run.history().producers[index];
+            let records = own.acknowledged.at(self.calm_until[index]).unwrap_or(0);
             let latency = |number| {
                 Some(
                     own.acknowledged
@@ -233,15 +238,14 @@ impl Lab {
 }
 
 /// A fault from before a producer's first acknowledgement is part of its usual surroundings.
-fn calm_records(run: &Run) -> Vec<i64> {
+fn calm_until(run: &Run) -> Vec<Time> {
     let actions = run.schedule().actions.iter();
     let faults = actions.filter(|timed| timed.action.kind() != ActionKind::Workload);
     let each = run.history().producers.iter().map(|own| {
         let first = own.acknowledged.first_at_least(1)?;
-        let fault = faults.clone().find(|timed| timed.at > first);
-        own.acknowledged.at(fault.map_or(run.now(), |timed| timed.at))
+        faults.clone().map(|timed| timed.at).find(|at| *at > first)
     });
-    each.map(Option::unwrap_or_default).collect()
+    each.map(|fault| fault.unwrap_or(run.now())).collect()
 }
 
 /// Runs a schedule on without new records, and notes how many of the pending ones fail.
