@@ -323,6 +323,13 @@ impl Why<'_> {
             // These follow from what happened to the producers' records.
             Kind::ReadAndGone => like([Kind::Lost, Kind::AtRisk]),
             Kind::ProcessedOutOfOrder => like([Kind::Reordered, Kind::Duplicated]),
+            // With transactions, a loop can repeat no output. Then its writes fail.
+            Kind::Loop if self.evidence_of(harm).is_empty() => {
+                let failed = harms.get(Kind::Failed);
+                borrowed(
+                    failed.map(|it| self.causes_of_failures(it, obstacles)).unwrap_or_default(),
+                )
+            }
             Kind::Behind if self.is_behind_by_itself() => self.causes_of_records(harm),
             kind if kind.is_wait() => {
                 let causes = self.causes_of_wait(harm, obstacles);

@@ -48,7 +48,7 @@ pub enum FaultKind {
     Crashed(NodeId),
     LostPower(NodeId),
     Stopped(NodeId),
-    /// In a rolling restart.
+    /// It was started again as soon as it had stopped.
     Restarted(NodeId),
     Paused(NodeId),
     Cut(LinkSpec),
@@ -317,6 +317,11 @@ impl Faults {
             let mut later = (*next).max(i + 1)..done.len();
             *next = later.find(|at| kind.is_ended_by(&done[*at].action, run)).unwrap_or(done.len());
             let end = done.get(*next);
+            let is_restart = end.is_some_and(|end| end.time == *time);
+            let kind = match kind {
+                FaultKind::Stopped(node) if is_restart => FaultKind::Restarted(node),
+                _ => kind,
+            };
             let until = match kind {
                 FaultKind::Restarted(node) => run.history().became(node, Process::Starting, *time),
                 _ => end.map(|end| end.time),

@@ -59,22 +59,13 @@ at 5s crash broker 1\nat 10s pause broker 2 for 4s\nrun 40s",
 }
 
 #[test]
-fn a_wait_for_another_broker_is_not_the_same_one() {
-    let lines = sentences(&format!(
-        "{ORDERS}producer web rate=10/s\nat 5s pause broker 2 for 2s\nat 10s pause broker 3 for 2s
-at 15s pause broker 1 for 3s\nat 20s pause broker 1 for 3s\nrun 30s"
-    ));
-    assert!(lines.contains("The same happened once more"), "{lines}");
-}
-
-#[test]
 fn a_stop_just_before_the_end_goes_after_a_far_longer_one() {
     let analysis = finished(
         "brokers 1\ntopic a replicas=[1]\nproducer web rate=5/s
 at 5s pause broker 1 for 28s\nat 58s pause broker 1\nrun 60s",
     );
     let line = analysis.assessment.first_line(Lang::En);
-    assert!(line.starts_with("Writes stopped for 30 s"), "{line}");
+    assert!(line.starts_with("Writes stopped twice, for 30 s"), "{line}");
 }
 
 #[test]

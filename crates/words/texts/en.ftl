@@ -6043,7 +6043,7 @@ wait-slow-link = The link between { $who } and { $whom } had a delay of { $detai
 # $who, $whom, $partition, $detail, $count
 wait-bandwidth = The link between { $who } and { $whom } carried only { $detail }/s.
 # $who, $whom, $partition, $detail, $count
-wait-dead-connection = A machine that loses power closes no connections, so { $who } still trusted the old one to { $whom }.
+wait-dead-connection = A machine that loses power closes no connections, so { $who } still trusted its connection to { $whom }.
 # $who, $whom, $partition, $detail, $count
 wait-isr-join = { $who } had every record, and needed one more fetch to rejoin the ISR.
 # $who, $whom, $partition, $detail, $count
@@ -7115,6 +7115,9 @@ reason-few-replicas =
         [one] { $partition } has only { $count } replica.
        *[other] { $partition } has only { $count } replicas.
     }
+reason-no-handover = With controlled.shutdown.enable=false, a stop is like a crash.
+reason-one-by-default = One replica is Kafka's default.
+reason-static-member = A static member doesn't leave its group when it stops.
 
 ## The steps of a story: clauses without their time and full stop
 

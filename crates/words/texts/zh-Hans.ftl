@@ -5178,6 +5178,9 @@ reason-same-offsets = 新消息占用了消费者已经读过的偏移量。
 reason-crashed-before-commit = 它在下一次提交之前崩溃了。
 reason-not-committed = 因此消费者组无法提交已处理的进度，只好重新处理。
 reason-few-replicas = { $partition } 只有 { $count } 个副本。
+reason-no-handover = controlled.shutdown.enable=false 时，停机和崩溃没有区别。
+reason-one-by-default = Kafka 默认只有一个副本。
+reason-static-member = 静态成员停止时不会退出消费者组。
 
 ## The steps of a story: clauses without their time and full stop
 

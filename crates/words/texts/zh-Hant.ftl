@@ -5178,6 +5178,9 @@ reason-same-offsets = 新訊息佔用了消費者已經讀過的 offset。
 reason-crashed-before-commit = 它在下一次提交之前崩潰了。
 reason-not-committed = 因此消費者群組無法提交已處理的進度，只好重新處理。
 reason-few-replicas = { $partition } 只有 { $count } 個副本。
+reason-no-handover = controlled.shutdown.enable=false 時，停機和崩潰沒有區別。
+reason-one-by-default = Kafka 預設只有一個副本。
+reason-static-member = 靜態成員停止時不會退出消費者群組。
 
 ## The steps of a story: clauses without their time and full stop
 

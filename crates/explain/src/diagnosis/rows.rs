@@ -93,10 +93,10 @@ impl Row {
 
     /// If there is no room for all rows, those with the lowest rank stay.
     fn rank(&self, whole: u64, longest: Micros) -> u8 {
-        use StageKind::{Copied, Lacked, Read, Stranded};
+        use StageKind::{Copied, Lacked, Read, Stranded, Truncated};
         match &self.claim {
             _ if self.share > 0 && 10 * self.share >= whole => 0,
-            Claim::Stage(Stage { kind: Lacked, .. }, _) | Claim::Decision(_) => 1,
+            Claim::Stage(Stage { kind: Lacked | Truncated, .. }, _) | Claim::Decision(_) => 1,
             Claim::Wait(_) if self.length() == longest => 1,
             Claim::Faults(_) | Claim::Action(_) => 2,
             Claim::Stage(Stage { kind: Copied | Read | Stranded, .. }, _) => 5,

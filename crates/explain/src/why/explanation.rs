@@ -65,7 +65,9 @@ impl Explanation {
         let mut all = in_order(&self.reasons, self.subject.time);
         all.retain(|similar| similar[0].fault().is_some());
         all.drain(..all.len().saturating_sub(FAULTS_MAX));
-        let others = self.reasons.iter().filter(|reason| reason.fault().is_none());
+        // That a broker was fenced says less than why it was.
+        let is_told = |it: &&Reason| !matches!(it.because, Because::FencedLeavesIsr { .. });
+        let others = self.reasons.iter().filter(|reason| reason.fault().is_none()).filter(is_told);
         all.extend(others.min_by_key(|it| !it.because.is_decisive()).map(|reason| vec![reason]));
         all
     }

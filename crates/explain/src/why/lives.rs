@@ -296,9 +296,8 @@ impl Why<'_> {
         let deposed = self.last_change(id, written.1, |change| {
             change.moves_leader() && change.before.leader == Some(leader)
         });
-        let Some(since) = deposed.filter(|_| is_deposed).map(|change| change.time) else {
-            return vec![first];
-        };
+        let Some(change) = deposed.filter(|_| is_deposed) else { return vec![first] };
+        let since = change.time;
         let before = u64::try_from(self.log_end(id, leader, since) - place.offset)
             .unwrap_or(0)
             .min(records.count);
@@ -306,7 +305,10 @@ impl Why<'_> {
             when: (since.max(written.0), written.1),
             ..stage(AckedUnaware).of(records.count - before)
         };
-        vec![Stage { when: (written.0, since), ..first.of(before) }, later]
+        let successor = change.after.leader.filter(|_| records.loss.is_some());
+        let lacked = successor.map(|node| Stage::new(Lacked, node, (since, since)).of(before));
+        let earlier = Stage { when: (written.0, since), ..first.of(before) };
+        [earlier].into_iter().chain(lacked).chain([later]).collect()
     }
 
     /// Who read records, how their transaction ended, and where they were removed.

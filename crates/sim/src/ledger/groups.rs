@@ -284,6 +284,9 @@ fn repeats(partition: PartitionId, reading: &Reading, ledger: &mut GroupLedger) 
                 Some(last) => {
                     last.offsets.ranges.extend(offsets.ranges);
                     last.times.1 = times.1;
+                    if last.earlier.0 == earlier.0 {
+                        last.earlier = last.earlier.max(earlier);
+                    }
                 }
                 None => ledger.repeated.push(Repeat { offsets, start, earlier, times }),
             }

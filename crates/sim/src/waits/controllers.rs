@@ -44,6 +44,9 @@ impl Chain<'_> {
         let Some(zookeeper) = self.world.zookeeper() else { return Some(keeper) };
         let Some(broker) = zookeeper.controller().0 else {
             self.add(Wait::new(WaitKind::NoController, keeper));
+            for spec in &self.layout.schedule.brokers {
+                self.add(self.running(spec.id).and(self.cut(spec.id, keeper)));
+            }
             return None;
         };
         let wait = Wait::new(WaitKind::Controller, broker).on(&[broker]);

@@ -114,9 +114,12 @@ impl<'a> Chain<'a> {
         let mut specs = self.layout.schedule.members(group);
         let is_automatic = specs.all(|(_, spec)| spec.config.commit == CommitMode::Automatic);
         let next = if is_automatic { WaitKind::NextCommit } else { WaitKind::Retry };
+        // Nobody commits for a partition that the group has given to nobody.
+        let is_unassigned = member.wait(id, self.now).is_none() && self.aside().group(group, id);
         self.application(
             Wait::new(WaitKind::GroupCoordinator, member.id()).about(member.offsets_partition()),
-        ) || self.add(Wait::new(next, member.id()))
+        ) || is_unassigned && self.group(group, id)
+            || self.add(Wait::new(next, member.id()))
     }
 
     /// Follows a consumer's wait for anything but a fetch.

@@ -11,7 +11,14 @@ fn an_outage_with_changing_causes_is_told_piece_by_piece() {
         at 10s cut producer p <-> broker 1 for 12s
         run 30s",
     );
-    ask("why", &script).says(&["could not reach", "  5–", "paused", "–22 s", "was cut"]);
+    ask("why", &script).says(&[
+        "couldn't reach",
+        "  5–",
+        "paused",
+        "–22 s",
+        "couldn't reach",
+        "was repaired",
+    ]);
     let pieces = &cause(&script, "writes")["pieces"];
     assert_eq!([&pieces[0]["needed"], &pieces[1]["needed"]], [&json!([4]), &json!([5])]);
 }
@@ -74,7 +81,7 @@ fn a_setting_that_ends_an_outage_plays_a_part_and_has_its_step() {
         at 5s stop brokers 2..3
         at 20s set topic t min.insync.replicas=1
         run 40s";
-    ask("why", script).says(&["The administrator ran `set topic t"]);
+    ask("why", script).says(&["Until the administrator ran `set topic t"]);
     ask("why --all", script).lacks("no smaller without");
 }
 
@@ -103,7 +110,7 @@ fn zookeeper_out_of_reach_is_a_cause() {
         at 5s cut zookeeper <-> all for 60s
         run 90s";
     assert_eq!(cause(script, "writes")["lines"], json!([5, 6]));
-    ask("why", script).says(&["Writes stopped", "ZooKeeper"]);
+    ask("why", script).says(&["Writes stopped", "ZooKeeper"]).lacks("client's trouble");
 }
 
 #[test]
@@ -154,13 +161,13 @@ fn a_setting_that_the_library_ignores_is_no_cause() {
 fn a_skip_is_explained_by_what_came_before_it() {
     let all = ask("why --all", TOO_SLOW).0;
     let seconds = |text: &str| text.split(" s").next()?.parse::<f64>().ok();
-    let skips: Vec<&str> =
-        all.split("\n\n").filter(|it| it.contains("  Group g skipped")).collect();
-    assert!(skips.len() > 1, "{all}");
-    for skip in skips {
-        let later = skip.split(" at ").filter_map(seconds).find(|it| Some(*it) > seconds(skip));
-        assert_eq!(later, None, "{skip}");
-    }
+    let times = |words| {
+        let rows = all.split("fell behind").next().unwrap().lines().filter(|it| it.contains(words));
+        Vec::from_iter(rows.filter_map(|row| seconds(row.trim())))
+    };
+    let (deletions, resets) = (times("Retention deleted"), times("was not in the log"));
+    assert!(resets.len() > 1 && deletions.len() == resets.len(), "{all}");
+    assert!(deletions.iter().zip(&resets).flat_map(|(a, b)| [a, b]).is_sorted(), "{all}");
 }
 
 #[test]
@@ -178,14 +185,15 @@ fn brokers_outside_the_isr_cannot_lead() {
 }
 
 #[test]
-fn after_many_steps_further_harms_get_no_reason() {
+fn many_rows_are_cut_short_and_no_harm_is_hidden() {
     let faults =
         (1..=12).map(|it| format!("at {}s power-loss broker {} for 9s\n", it * 7, it % 3 + 1));
     let script = "brokers 1..3\ntopic t partitions=3 replication.factor=2\n\
         producer p acks=1 rate=10/s\nconsumer c group.id=g\nconsumer d\nrun 100s\n";
     let answer = ask("why", &(script.to_owned() + &faults.collect::<String>()));
-    assert_eq!(answer.0.lines().filter(|line| line.starts_with("  ")).count(), 6, "{}", answer.0);
-    answer.says(&["more events left out", "in all. 60 records were read", "why --all"]);
+    let is_row = |line: &&str| line.starts_with("  ") && line.as_bytes()[2].is_ascii_digit();
+    assert!(answer.0.lines().filter(is_row).count() <= 11, "{}", answer.0);
+    answer.says(&["60 records that were read", "Consumer d", "Group g", "why --all"]);
 }
 
 #[test]
@@ -196,7 +204,8 @@ fn a_lost_majority_is_not_put_down_to_one_of_its_faults() {
         at 5s stop broker 3 for 40s
         at 20s pause broker 1 for 15s
         run 60s";
-    in_full(script).says(&["Broker 1 was paused while broker 3 was down", "lost their majority"]);
+    in_full(script)
+        .says(&["Controller 1 was paused. Controller 3 was down", "lost their majority"]);
     verdict(script).lacks("shut down");
 }
 
@@ -207,7 +216,8 @@ fn groups_of_failed_writes_add_up() {
         at 3s stop broker 2
         at 10s crash broker 1
         run 50s";
-    ask("why", script).says(&["298 writes failed. Producer p"]);
+    ask("why", script).says(&["298 writes failed"]);
+    ask("run", script).says(&["298 writes failed. "]).lacks("of them");
 }
 
 #[test]

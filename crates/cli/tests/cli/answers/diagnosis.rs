@@ -49,18 +49,18 @@ fn a_run_that_recovers_stays_green() {
 }
 
 #[test]
-fn line_two_has_the_fault_the_rule_and_the_end() {
+fn line_two_has_the_state_and_the_rule() {
     for (name, parts) in [
-        ("static-deploy", ["shut down", "A static member keeps its partitions", "pod0 returned"]),
-        ("leader-gc", ["was paused", "waiting for broker 1, the former leader", "1 resumed"]),
-        ("retired-too-early", ["was stopped", "min.insync.replicas (2)", "broker 6 had caught up"]),
-        ("failed-disk", ["directory of broker 1 failed", "high watermark", "lag.time.max.ms (30"]),
-        ("zookeeper-away", ["ZooKeeper and every other node was cut", "no controller", "repaired"]),
-        ("two-outages", ["while broker 3 was paused", "min.insync.replicas (2)", "3 resumed"]),
-        ("both-down", ["while broker 2 was down", "Both replicas", "until the run ended"]),
-        ("two-disks", ["broker 3 filled up", "broker 1 failed", "min.insync.replicas (2)"]),
-        ("slow-link", ["was slow", "waited for broker 3", "until the link was repaired"]),
-        ("throttled-newcomer", ["`reassign invoices/0", "waited for broker 4", "throttled.rate"]),
+        ("static-deploy", ["was down but kept its partitions", "A static member"]),
+        ("leader-gc", ["waiting for broker 1, which had been replaced", "1 was paused"]),
+        ("retired-too-early", ["(min.insync.replicas)", "Broker 2 had been stopped while"]),
+        ("failed-disk", ["could commit nothing", "had failed on broker 1"]),
+        ("zookeeper-away", ["No broker was the controller", "could not reach ZooKeeper"]),
+        ("two-outages", ["(min.insync.replicas)", "Broker 3 was paused. Broker 1 was down"]),
+        ("both-down", ["only broker 1 could be elected", "Broker 1 was down"]),
+        ("two-disks", ["full on broker 3", "directory of broker 1 failed"]),
+        ("slow-link", ["a delay of 800 ms", "acks=all waits for every replica"]),
+        ("throttled-newcomer", ["throttled.rate", "Broker 4 was in the ISR"]),
     ] {
         why(name).line(2).says(&parts);
     }
@@ -76,26 +76,27 @@ fn a_timer_that_did_not_fire_is_not_named() {
 #[test]
 fn each_large_phase_has_its_step() {
     let session = "broker.session.timeout.ms";
-    let minimum = "min.insync.replicas (2)";
-    why("two-outages").begins("Writes stopped for 26.3 s").says(&[
+    let minimum = "needed 2 in-sync replicas (min.insync.replicas)";
+    why("two-outages").begins("Writes stopped twice, for 26.3 s").says(&[
         "8–15.8 s",
         session,
         "32–39.4 s",
         session,
-        "39.4–50.6 s",
+        "39.4–50 s",
         minimum,
     ]);
     why("one-away").begins("Writes stopped for 28.2 s").says(&[
         "15–23.6 s",
         session,
-        "23.6–43.2 s",
+        "23.6–40 s",
         minimum,
     ]);
-    why("both-down").says(&["5–13.5 s", session, "20–28.1 s", session, "28.1–60 s", "48.5 s"]);
+    why("both-down").says(&["at least 48.5 s", "20–28.1 s", session, "28.1–60 s"]);
     example("why", "rolling-restart").begins("19 writes failed").says(&[
         "gave up on 5 records",
-        "3 times",
-        "gave up on 14 records",
+        "On 5 occasions",
+        "gave up on 7 records",
+        "gave up on 7 records",
     ]);
 }
 
@@ -122,7 +123,7 @@ fn the_first_advice_comes_from_any_part_of_the_reason() {
 #[test]
 fn line_two_and_the_first_advice_belong_to_the_first_harm() {
     let answer = advice("short-stall-leads");
-    answer.begins("Writes to orders/2 stopped").line(2).says(&["has only one replica"]);
+    answer.begins("Writes to orders/2 stopped").line(2).says(&["The only replica of orders/2"]);
     answer.piece(1).begins("Give orders 3 replicas");
     let answer = advice("upgrade-keeps-the-loss");
     answer.begins("54 acknowledged records were lost").line(2).begins("Broker 1 lost power");
@@ -181,8 +182,10 @@ fn a_dead_connection_is_put_down_to_the_power_loss_and_not_to_a_later_fault() {
         at 8s power-loss broker 3 for 9s
         at 24s pause broker 3 for 5s
         run 32s";
-    ask("run", script).says(&["Broker 3 lost power at 8 s. A power failure"]);
-    ask("why", script).says(&["a dead connection to broker 3"]).lacks("former leader");
+    ask("run", script).says(&["broker 3, was without power", "loses power closes no connections"]);
+    super::in_full(script)
+        .says(&["trusted its connection to broker 3"])
+        .lacks("replaced as leader");
 }
 
 #[test]
@@ -220,13 +223,13 @@ fn a_harm_is_not_called_normal_if_a_part_of_it_is_not() {
 
 #[test]
 fn steps_do_not_mislead() {
-    why("throttled-return").says(&["70–75.9 s", "check its high watermark again"]);
-    why("replaced-broker").says(&["left 3 ISRs", "rejoined 3 ISRs"]);
+    why("throttled-return").says(&["70–75.9 s", "checks that only after a write"]);
+    why("replaced-broker").says(&["in place of broker 2", "Broker 2 joined the ISR of orders/2"]);
     why("follower-stops").says(&["left the ISR, which is now [1, 2]", "rejoined the ISR"]);
-    why("retired-too-early").says(&["\n  196.2 s ", "Broker 6 joined the ISR"]);
+    why("retired-too-early").says(&["100–196.2 s ", "Until the ISR became [3, 6]"]);
     example("why", "no-fsync").says(&["2 s ", "Broker 1 lost power"]);
     example("why", "keys").lacks(" ms instead of").lacks("more harms");
-    example("why", "coordinator-down").says(&["left the ISR of orders/0"]);
+    example("why", "coordinator-down").lacks("orders/0");
     example("why", "record-too-large").lacks("without the script's faults");
     example("why", "lost-marker").lacks("min.insync.replicas (1)");
 }
@@ -234,26 +237,28 @@ fn steps_do_not_mislead() {
 #[test]
 fn the_examples_have_the_fact_that_decides() {
     for (name, fact) in [
-        ("defaults", "only one replica, which is Kafka's default"),
+        ("defaults", "One replica is Kafka's default"),
         ("election-by-recency", "the longest log is elected, which no Kafka does"),
-        ("high-watermark-after-election", "The high watermark of broker 3, the new leader"),
+        ("high-watermark-after-election", "Broker 4 couldn't fetch from broker 3"),
         ("log-dir-failure", "A log directory of broker 1 failed"),
-        ("two-data-centres", "Brokers 1 and 2 crashed at 20 s"),
+        ("two-data-centres", "Brokers 1 and 2 were down"),
     ] {
         example("why", name).line(2).says(&[fact]);
     }
-    example("why", "offset-beyond-the-log").says(&["skipped 2 records", "has no leader epoch"]);
-    example("why", "consumer-crosses-truncation").says(&["missed 5", "had already passed"]);
+    example("why --all", "offset-beyond-the-log")
+        .says(&["skipped 2 records", "has no leader epoch"]);
+    example("why --all", "consumer-crosses-truncation").says(&["missed 5", "had already passed"]);
 }
 
 #[test]
 fn the_chinese_reads_naturally() {
     let chinese = |name| ask("why --lang zh-Hans", &script(name));
     chinese("failed-disk").line(1).says(&["写入中断，最长 30.5 s"]);
-    chinese("follower-stops").says(&["被移出 ISR，ISR 变为 [1, 2]", "重新加入 ISR"]);
+    chinese("follower-stops")
+        .says(&["离开 orders/0 的 ISR：[1, 2, 3] → [1, 2]", "加入 orders/0 的 ISR"]);
     let two_followers =
         super::on_three("producer p rate=10/s\nat 5s cut brokers 2..3 <-> broker 1\nrun 60s");
-    ask("why --lang zh-Hans", &two_followers).line(2).says(&["broker 2 和 3，直到它们被移出"]);
+    ask("why --lang zh-Hans", &two_followers).line(2).says(&["连不上仍在 ISR 中的 broker 2 和 3"]);
 }
 
 /// The first two lines of every example, to be read when they change.

@@ -12,10 +12,10 @@ fn assert_says(answer: &str, words: &str) {
 #[test]
 fn a_story_names_the_broker_and_its_role() {
     let lines = "at 5s restart broker 1\nat 30s crash leader of orders/0\nrun 60s";
-    assert_says(&ask("why", &format!("{CLUSTER}{lines}")).0, "Broker 2, the leader, crashed");
+    assert_says(&ask("why", &format!("{CLUSTER}{lines}")).0, "The leader, broker 2, was down");
     let cut = "at 10s cut coordinator of group billing <-> all for 30s";
-    let story = ask("why", &format!("{CLUSTER}{MEMBER}\n{cut}")).0;
-    assert_says(&story, "broker 3, the coordinator of group billing, and every other node");
+    let story = ask("why --all", &format!("{CLUSTER}{MEMBER}\n{cut}")).0;
+    assert_says(&story, "couldn't reach the coordinator, broker 3");
 }
 
 #[test]
@@ -59,10 +59,11 @@ at 30s cut producer p <-> {who} for 20s\nrun 60s"
 }
 
 #[test]
-fn a_repeated_line_is_one_step_and_its_cure_leaves_nothing_of_it() {
+fn a_repeated_line_is_one_row_and_its_cure_leaves_nothing_of_it() {
     let script = format!("{CLUSTER}at 5s pause broker 3 for 12s every 30s\nrun 2m");
     let story = ask("why", &script).0;
-    assert_says(&story, "Broker 3 was paused for 12 s, and again every 30 s: 4 times in all.");
+    assert_says(&story, "4 times, for 33 s in all. Until its session expired");
+    assert_eq!(story.matches("nothing could be committed").count(), 1, "{story}");
     assert!(!ask("advise --all", &script).0.contains("resume broker 3"));
 }
 
@@ -81,7 +82,7 @@ fn a_slow_consumer_is_named_whether_it_recovers_or_not() {
     };
     let over = story("for 30s");
     assert_says(&over, "fell behind");
-    assert_says(&over, "Consumer audit took 2 s for each record from 10 s to 40 s.");
+    assert_says(&over, "10–40 s  Consumer audit could handle 0.5 records a second (2 s each)");
     assert!(!story("\nat 30s stop consumer audit").contains("still slow"));
     let lasting = story("");
     assert_says(&lasting, "fell behind");

@@ -12,8 +12,8 @@ fn a_hurried_roll_has_its_steps() {
         run 40s",
     );
     ask("why", script).says(&[
-        "Broker 3 was stopped before broker 1 was back in the ISR, which left no replica",
-        "3 brokers restarted in turn",
+        "t/0 had no leader",
+        "Broker 3 had been stopped while broker 1 was out of the ISR",
         "only when the last one is back in sync",
     ]);
 }
@@ -25,8 +25,7 @@ fn a_small_delay_builds_a_queue() {
         at 5s slow broker 1 <-> broker 2 latency=700ms for 20s
         run 40s",
     );
-    ask("why", script)
-        .says(&["(latency 700 ms)", "acks=all waited for broker 2, still in the ISR"]);
+    ask("why", script).says(&["a delay of 700 ms", "Broker 2 was in the ISR, and acks=all waits"]);
     ask("advise --all", script).says(&["batch.size"]);
 }
 
@@ -91,7 +90,8 @@ fn a_reset_skips_more_than_retention_deleted() {
         "retention.ms (10 s) deleted",
         "latest skipped the rest too",
         "below offset 98",
-        "80–384",
+        "Offset 80 was not in the log",
+        "offset 385",
     ]);
 }
 
@@ -128,7 +128,7 @@ fn zookeeper_gives_new_sessions_after_a_restart() {
         at 4s crash zookeeper for 15s
         at 8s crash broker 1
         run 60s";
-    ask("why", script).says(&["a whole new session"]).lacks("last heartbeat");
+    ask("why", script).says(&["began anew when it took over"]).lacks("last heartbeat");
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn offsets_in_a_transaction_wait_for_both_coordinators() {
         at 15s crash broker 2
         run 35s",
     );
-    ask("why", script).says(&["broker.session.timeout.ms"]).lacks("can't tell");
+    in_full(script).says(&["broker.session.timeout.ms"]).lacks("can't tell");
 }
 
 #[test]

@@ -14,7 +14,7 @@ const FOR_GOOD: &str = "brokers 1..2
 fn a_high_watermark_that_is_stuck_for_good_is_a_harm() {
     ask("run", FOR_GOOD)
         .begins("Consumer dash got nothing for 110 s, from 10 s to the end of the run")
-        .says(&["needs all of them for min.insync.replicas (2)"])
+        .says(&["min.insync.replicas is 2", "has only 2 replicas"])
         .says(&["3,299 more above the high watermark"])
         .lacks("request.timeout.ms");
     in_full(FOR_GOOD).says(&["high watermark of events/0 stood still", "min.insync.replicas is 2"]);
@@ -33,9 +33,9 @@ fn a_stuck_high_watermark_has_its_faults_its_phases_and_its_row() {
         at 20s stop broker 3 for 30s
         run 90s";
     ask("why", script).begins("Consumer dash got nothing for 32.3 s").says(&[
-        "Broker 2 shut down",
-        "20–52.4 s",
-        "Broker 3 shut down",
+        "Broker 3 had been stopped while broker 2 was out of the ISR",
+        "20–50 s",
+        "Brokers 2 and 3 were down",
     ]);
     assert_eq!(cause(script, "reads")["harm"], "reads");
     let folder = tempfile::tempdir().unwrap();
@@ -151,5 +151,5 @@ fn a_backlog_is_blamed_on_the_slowdown_that_built_it_up() {
         consumer a group.id=g process.time=20ms\nconsumer b group.id=g process.time=20ms
         at 10s slow consumer a process.time=300ms for 30s
         at 20s crash consumer b for 10s\nrun 120s";
-    ask("why", script).says(&["300 ms"]).lacks("takes 20 ms");
+    in_full(script).says(&["300 ms"]).lacks("takes 20 ms");
 }

@@ -110,3 +110,20 @@ fn the_json_and_the_full_answer_have_the_same_rows() {
         }
     }
 }
+
+#[test]
+fn only_waits_for_the_same_broker_share_a_row() {
+    let script = super::on_three(
+        "producer web rate=10/s\nat 5s pause broker 2 for 2s\nat 10s pause broker 3 for 2s
+        at 15s pause broker 1 for 3s\nat 20s pause broker 1 for 3s\nrun 30s",
+    );
+    ask("why", &script).says(&[
+        "1  5–7 s",
+        "Broker 2 was paused",
+        "2  10–12 s",
+        "Broker 3 was paused",
+        "3  15–23 s",
+        "The leader, broker 1, was paused.",
+        "Twice, for 6 s in all.",
+    ]);
+}

@@ -138,7 +138,11 @@ fn the_same_faults_get_the_same_advice() {
 }
 
 #[test]
-#[ignore = "KNOWN TO BE WRONG: the story depends on `every`, `restart` and the number of lines"]
 fn the_same_faults_get_the_same_answer() {
-    assert_same(|script| ask("why", script).0 + &ask("advise", script).0);
+    // This note is about the lines themselves.
+    let is_of_run = |line: &&str| !line.starts_with("Either was enough");
+    assert_same(|script| {
+        let answer = ask("why", script).0 + &ask("advise", script).0;
+        answer.split_inclusive('\n').filter(is_of_run).collect()
+    });
 }

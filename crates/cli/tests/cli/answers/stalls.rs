@@ -10,8 +10,8 @@ fn a_transaction_that_times_out_excuses_no_wait() {
         consumer c isolation.level=read_committed
         run 70s",
     );
-    ask("why", script).says(&["got nothing for"]);
-    ask("why", &script.replace("=10s", "=60s")).lacks("got nothing for");
+    ask("why", script).says(&["got nothing 4 times"]);
+    ask("why", &script.replace("=10s", "=60s")).lacks("got nothing");
 }
 
 #[test]
@@ -165,5 +165,5 @@ fn slow_links_do_not_excuse_the_wait_for_a_crashed_follower() {
 fn a_follower_that_is_only_far_away_is_not_blamed() {
     let script = "link broker 1 <-> brokers 2..3 latency=500ms\ntopic t replicas=[1,2,3]
         producer p acks=all rate=2/s\nat 1.2s crash broker 1\nrun 20s";
-    ask("why", script).says(&["brokers 2 and 3 to copy a write"]).lacks("still in the ISR");
+    ask("why", script).says(&["had a delay of 500 ms"]).lacks("still in the ISR");
 }

@@ -17,9 +17,9 @@ fn a_group_waits_for_a_stopped_member_and_not_for_a_rebalance() {
         with_member("session.timeout.ms=10s", &rest)
     };
     let answer = ask("why", &script(" for 5s"));
-    answer.says(&["waited for consumer a", "without a rebalance"]);
+    answer.says(&["Consumer a was down but kept its partitions", "without a rebalance"]);
     assert_eq!(answer.0.matches("rebalance").count(), 1, "{}", answer.0);
-    ask("why", &script("")).says(&["waited for the session of consumer a to expire"]);
+    ask("why", &script("")).says(&["kept its partitions", "Until its session expired"]);
 }
 
 #[test]

@@ -58,7 +58,7 @@ fn only_a_move_whose_lag_grows_never_catches_up() {
     ask("advise", script).says(&["Raise the throttle to 7MB/s."]).lacks("leaving out");
     ask("render -o -", script).says(&["throttled to 1.5 MB/s"]);
     for other in [script.replace("1.5MB/s", "2.1MB/s"), format!("{script}at 58s rate web off")] {
-        verdict(&other).says(&["leaves too little for broker 3"]).lacks("never");
+        verdict(&other).says(&["broker 3 is still behind", "held broker 3 back"]).lacks("never");
     }
 }
 

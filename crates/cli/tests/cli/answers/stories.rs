@@ -178,7 +178,7 @@ fn refused_writes_expire() {
         run 70s";
     ask("why", script).says(&[
         "writes failed",
-        "min.insync.replicas (2)",
+        "needed 2 in-sync replicas (min.insync.replicas)",
         "delivery.timeout.ms (35 s)",
     ]);
     ask("why --all", script).says(&["NOT_ENOUGH_REPLICAS"]);
@@ -238,7 +238,9 @@ fn slow_writes_are_not_stopped_ones() {
         at 5s slow disk of broker 2 latency=2s for 30s
         run 50s",
     );
-    verdict(script).begins("Writes were slow for 30").says(&["broker 2 took 2 s for each write"]);
+    verdict(script)
+        .begins("Writes were slow for 30")
+        .says(&["Broker 2 had a slow disk (2 s a write)"]);
     ask("advise --all", script).says(&["stop broker 2 at 10 s"]);
 }
 
@@ -320,7 +322,7 @@ fn advice_uses_the_names_of_the_library() {
         at 5s power-loss broker 1
         run 80s",
     );
-    ask("why", script).says(&["socket.timeout.ms (60 s)"]).lacks("request.timeout.ms");
+    ask("why", script).says(&["(socket.timeout.ms, 60 s)"]).lacks("request.timeout.ms");
     ask("advise --all", script)
         .says(&["Reduces it", "socket.timeout.ms="])
         .lacks("request.timeout.ms");
@@ -338,7 +340,7 @@ Leader: (highWatermark: 70, endOffset: 95).
 }
 
 #[test]
-fn a_sentence_with_an_aside_after_its_subject_keeps_that_subject() {
+fn a_deposed_leader_has_a_row_for_what_it_accepted() {
     let script = "kafka 2.5
         seed 990701
         brokers 1..2
@@ -351,5 +353,5 @@ fn a_sentence_with_an_aside_after_its_subject_keeps_that_subject() {
         at 5700ms cut broker 2 -> zookeeper for 19374ms
         at 10528ms crash producer x for 13837ms
         run 32s";
-    ask("why", script).says(&["left 2 ISRs. Broker 2, no longer the leader, accepted"]);
+    ask("why", script).says(&["s  Broker 2, no longer the leader, accepted"]);
 }

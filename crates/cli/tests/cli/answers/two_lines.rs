@@ -129,13 +129,13 @@ fn a_normal_failover_needs_no_change() {
         answer.lacks("change nothing").piece(1).begins("This is a normal failover. Bring");
     }
     let script = on_three("kafka 2.8\nproducer p rate=5/s\nat 6s crash broker 1 for 25s\nrun 50s");
-    let answer = answers(&script, "zookeeper.session.timeout.ms (18 s)", normal);
+    let answer = answers(&script, "before its session expired", normal);
     answer.lacks("Upgrade").lacks("Set ");
     ask("advise --all", &script).says(&["session.timeout.ms=10s", "get a broker fenced"]);
     // With a session that is longer than Kafka's own, there is something to change.
     let script = "controller 101 broker.session.timeout.ms=30s\ntopic t replicas=[1,2,3]
         producer p rate=5/s\nat 6s crash broker 1\nrun 50s";
-    answers(script, "(30 s)", "Set broker.session.timeout.ms=9s").lacks(normal);
+    answers(script, "before its session expired", "Set broker.session.timeout.ms=9s").lacks(normal);
 }
 
 #[test]
@@ -166,7 +166,11 @@ fn the_remedy_is_for_the_partition_in_the_chain() {
         producer p transactional.id=x rate=5/s transaction.interval=1s
         at 6s stop broker 2 for 20s
         run 40s";
-    answers(script, "transaction.state.log.min.isr (2)", "give __transaction_state 3 replicas");
+    answers(
+        script,
+        "for its log (transaction.state.log.min.isr)",
+        "give __transaction_state 3 replicas",
+    );
     let script = "brokers 1..4
         topic big partitions=30 replication.factor=3
         topic small replicas=[4]
@@ -174,9 +178,9 @@ fn the_remedy_is_for_the_partition_in_the_chain() {
         producer few topic=small rate=5/s
         at 5s crash broker 4 for 30s
         run 50s";
-    answers(script, "small/0 has only one replica", "Give small 3 replicas");
+    answers(script, "The only replica of small/0", "Give small 3 replicas");
     let story = ask("why", script).0;
-    assert!(story.matches("the session").count() <= 1 && story.lines().count() < 15, "{story}");
+    assert!(story.matches("session expired").count() == 1 && story.lines().count() < 20, "{story}");
     let script = "brokers 1..3 offsets.topic.replication.factor=1 offsets.topic.num.partitions=1
         topic t replicas=[1,2,3]
         producer p rate=5/s
@@ -184,16 +188,16 @@ fn the_remedy_is_for_the_partition_in_the_chain() {
     let stalls = (1..=3).map(|id| format!("{script}\nat 12s stop broker {id} for 25s\nrun 50s"));
     let stalls: Vec<String> =
         stalls.filter(|it| ask("why", it).0.starts_with("Group g stalled")).collect();
-    answers(&stalls[0], "__consumer_offsets/0 has only one replica", "Give __consumer_offsets 3");
+    answers(&stalls[0], "only replica of __consumer_offsets/0", "Give __consumer_offsets 3");
 }
 
 #[test]
 fn the_remedy_removes_the_obstacle() {
     let script =
         "brokers 1..3\ntopic t replicas=[3]\nproducer p rate=5/s\nat 4s stop broker 3\nrun 30s";
-    answers(script, "t/0 has only one replica", "Give t 3 replicas");
+    answers(script, "The only replica of t/0", "Give t 3 replicas");
     let script = on_three("producer p rate=5/s\nat 4s fill disk of broker 1\nrun 30s");
-    answers(&script, "disk of broker 1 filled up", "Make room on the disk of broker 1");
+    answers(&script, "The disk was full on broker 1", "Make room on the disk of broker 1");
     let script = on_three(
         "link broker 2 <-> broker 1 bandwidth=20kB/s
         producer p rate=10/s record.size=4kB\nrun 40s",
@@ -259,7 +263,7 @@ fn figures_and_their_scope_come_from_harms() {
     answer.piece(1).lacks("session");
     let script =
         on_three("producer p rate=5/s max.block.ms=1s\nat 0s cut producer p <-> all\nrun 8s");
-    ask("why", &script).says(&["no metadata for the topic"]).lacks("buffer.memory");
+    super::in_full(&script).says(&["no metadata for the topic"]).lacks("buffer.memory");
 }
 
 #[test]
@@ -280,8 +284,8 @@ fn a_wait_for_controllers_is_as_long_as_its_phases() {
     let script = "brokers 1..3 process.roles=broker,controller\nstartup 20s
         topic t replicas=[1,2,3]
         producer p rate=5/s\nat 5s crash brokers 1..2 for 5s\nrun 60s";
-    ask("run", script).says(&["lost their majority"]).lacks("no leader could be elected");
-    ask("why", script).says(&["5–30", "waited for a controller"]);
+    ask("run", script).says(&["No majority of the 3"]).lacks("no leader could be elected");
+    ask("why", script).says(&["5–10 s", "No majority", "10–30", "No majority"]);
 }
 
 #[test]
@@ -302,7 +306,7 @@ fn the_fault_at_the_root_of_a_wait_is_told_although_another_would_do() {
     let script = on_three(
         "producer p rate=5/s\nat 5s crash broker 2 for 12s\nat 40s crash broker 2 for 12s\nrun 70s",
     );
-    ask("why", &script).says(&["  5–", "Broker 2 crashed (again at 40 s)"]);
+    ask("why", &script).says(&["  5–", "Broker 2 was down", "Twice"]);
 }
 
 #[test]

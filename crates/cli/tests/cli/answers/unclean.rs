@@ -17,7 +17,8 @@ fn an_election_that_changes_nothing_is_not_blamed() {
     let with = |setting: &str| ONLY_REPLICA_WIPED.replace("[2]", &format!("[2] unclean.{setting}"));
     let scripts = [with("leader.election.enable=true"), with("leader.election.enable=false")];
     for script in scripts.iter().map(String::as_str).chain([ONLY_REPLICA_WIPED]) {
-        ask("why", script).lacks("unclean").says(&[
+        ask("why", script).lacks("unclean");
+        ask("run", script).lacks("allows unclean").says(&[
             "Group workers skipped 205 records.",
             "The only replica, on broker 2, was emptied.",
             "auto.offset.reset=latest",

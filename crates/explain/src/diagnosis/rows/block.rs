@@ -227,7 +227,10 @@ impl Why<'_> {
             }
             Blocker::Rule(_) => true,
             // A silent broker's link to the controller only decides how the wait ends.
-            _ => !self.is_with_controller(wait) || reading.find(|it| it == IsrChange).is_some(),
+            _ => {
+                !self.is_with_controller(wait)
+                    || reading.find(|it| matches!(it, IsrChange | NoController)).is_some()
+            }
         };
         let besides = phase.chain.iter().filter(is_relevant).map(lasting).take(BESIDES_MAX);
         Block { besides: besides.collect(), by, partition }
@@ -257,7 +260,11 @@ impl Why<'_> {
                     Some(Blocker::OnlyReplica { broker, state: reading.take_state(broker)? })
                 })
             }
-            NewLeader => self.old_leader(reading, wait, phase),
+            NewLeader => self.old_leader(reading, wait, phase).or_else(|| {
+                let is_its = |it: &Wait| it.node == wait.node && it.peer() == leader;
+                reading.take(|it| it.kind == Cut && is_its(it))?;
+                leader.map(|leader| Blocker::LeaderCutOff { client: wait.node, leader })
+            }),
             MemberSession => wait.peer().and_then(|member| {
                 Some(Blocker::MemberOut { member, state: reading.take_state(member)? })
             }),

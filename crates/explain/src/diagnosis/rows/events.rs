@@ -86,7 +86,11 @@ impl Why<'_> {
         }
 
         let blamed = script.iter().filter(|event| event.blamed_for.contains(&harm.kind));
-        rows.extend(self.of_script(blamed, &rows));
+        let mut faults = self.of_script(blamed, &rows);
+        // A line can repeat its fault when the harm is done.
+        let done = rows.iter().map(|row| row.when().1).max();
+        faults.retain(|fault| done.is_none_or(|done| fault.when().0 <= done));
+        rows.extend(faults);
         sorted(rows)
     }
 

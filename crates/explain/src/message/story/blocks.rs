@@ -1,6 +1,8 @@
 //! The wording of each rule that blocks, and of each end of a wait.
 
-use highwater_protocol::{Acks, Micros, NodeId, PartitionId};
+use highwater_protocol::message::Assignment;
+use highwater_protocol::{Acks, Micros, NodeId, PartitionId, Time};
+
 use highwater_sim::waits::{Wait, WaitKind, Waiter};
 use highwater_words::{RowTexts, count};
 
@@ -8,6 +10,7 @@ use super::StoryWriter;
 use crate::diagnosis::rows::{Block, Blocker, Stay, Until, Waited};
 use crate::figures::{duration, list, rough_duration};
 use crate::message::waits::paragraph;
+use crate::why::FaultKind;
 
 /// Where the sentence of a wait stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,7 +41,8 @@ impl StoryWriter<'_> {
         if matches!(by, Blocker::Followers { .. }) {
             all.reverse();
         }
-        let general = is_line_two.then(|| self.general_clause(waited)).flatten();
+        let general = || self.failed_directory(waited).or_else(|| self.general_clause(waited));
+        let general = is_line_two.then(general).flatten();
         let all = self.context(&waited.block).into_iter().chain(all).chain(general);
         paragraph(all.filter(|text| !text.is_empty()))
     }
@@ -116,24 +120,64 @@ impl StoryWriter<'_> {
         }
     }
 
+    /// Why a broker was down that the script hadn't stopped.
+    fn failed_directory(&self, waited: &Waited) -> Option<String> {
+        let phase = &waited.phases[0].1;
+        let down = phase.chain.iter().filter(|wait| wait.kind == WaitKind::Down);
+        let mut faults = down.filter_map(|wait| self.why.fault_of(wait, phase.seen));
+        let fault = faults.find(|fault| matches!(fault.kind, FaultKind::LogDirFailed(_)))?;
+        Some(self.closed(self.sentences.happened(&[fault])))
+    }
+
     fn general_clause(&self, waited: &Waited) -> Option<String> {
         let t = self.reasons();
-        let id = waited.block.partition;
-        match &waited.block.by {
-            Blocker::LeaderCutOff { .. } => Some(t.stays_leader.to_owned()),
-            Blocker::Rule(wait) if wait.kind == WaitKind::MinIsr => {
-                let seen = waited.phases[0].1.seen;
-                let replicas = self.why.registration(id, seen)?.replicas.len();
-                let name = self.names().partition(id);
-                if replicas as u64 <= wait.number {
-                    return Some(t.few_replicas(name, &count(replicas)));
-                }
-                let (stop, missing) = self.why.hurried_stop(id, seen)?;
-                Some(t.hurried(&self.names().node(stop.kind.node()?), &self.names().node(missing)))
+        let Block { by, partition: id, besides } = &waited.block;
+        let seen = waited.phases[0].1.seen;
+        let is_abrupt = |broker: &NodeId| self.why.stopped_uncontrolled(*broker, seen);
+        let general = match by {
+            Blocker::LeaderCutOff { .. } if besides.is_empty() => t.stays_leader,
+            Blocker::LeaderOut { leader, .. } if is_abrupt(leader) => t.no_handover,
+            Blocker::FollowersOut { followers, .. } if is_abrupt(&followers[0]) => t.no_handover,
+            Blocker::OnlyReplica { .. } if self.has_default_replicas(*id) => t.one_by_default,
+            Blocker::MemberOut { member, .. } if self.has_left_silently(*member, seen) => {
+                t.static_member
             }
-            Blocker::Pace { member, .. } => self.idle_members(self.why.group_of(*member)?),
+            Blocker::Rule(wait) => return self.missing_replicas(wait, *id, seen),
+            Blocker::Pace { member, .. } => return self.idle_members(self.why.group_of(*member)?),
+            _ => return None,
+        };
+        Some(general.to_owned())
+    }
+
+    /// Why a partition had no replica to spare.
+    fn missing_replicas(&self, wait: &Wait, id: PartitionId, time: Time) -> Option<String> {
+        let (t, names) = (self.reasons(), self.names());
+        let replicas = self.why.registration(id, time)?.replicas.len();
+        match wait.kind {
+            WaitKind::MinIsr if replicas as u64 <= wait.number => {
+                Some(t.few_replicas(names.partition(id), &count(replicas)))
+            }
+            WaitKind::MinIsr | WaitKind::EligibleReplica => {
+                let (stop, missing) = self.why.hurried_stop(id, time)?;
+                Some(t.hurried(&names.node(stop.kind.node()?), &names.node(missing)))
+            }
             _ => None,
         }
+    }
+
+    fn has_default_replicas(&self, id: PartitionId) -> bool {
+        let mut own = self.why.user_partitions().filter(|it| it.partition == id);
+        own.any(|it| {
+            let spec = &self.run().schedule().topics[usize::from(it.topic.0)];
+            spec.assignment == Assignment::Automatic { replication_factor: 1 }
+        })
+    }
+
+    /// Whether a static member was stopped in good order.
+    fn has_left_silently(&self, member: NodeId, time: Time) -> bool {
+        let spec = self.run().consumer_index(member).map(|it| &self.run().schedule().consumers[it]);
+        spec.is_some_and(|spec| spec.config.group_instance_id.is_some())
+            && self.why.faults().last_at(member, time).is_some_and(|fault| fault.kind.is_planned())
     }
 
     /// Whether it is a write with `acks=all` that waited, and not a read or a coordinator.

@@ -66,7 +66,11 @@ impl StoryWriter<'_> {
             }
         }
         all.extend(of_partitions);
-        if is_one_client && all.iter().map(|(_, seen)| seen.len()).sum::<usize>() <= 1 {
+        let stated = self.diagnosis.assessment.conclusions.iter().filter_map(|it| it.kind());
+        let count_of_harms = all.iter().map(|(_, seen)| seen.len()).sum::<usize>();
+        // Writes that have stopped for good can have had earlier outages.
+        let has_earlier = stated.filter(|kind| *kind == Kind::Writes).count() > 1;
+        if is_one_client && count_of_harms <= 1 && !has_earlier {
             return Vec::new();
         }
         let semicolon = highwater_words::why(self.sentences.lang()).semicolon;

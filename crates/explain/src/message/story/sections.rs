@@ -1,5 +1,8 @@
 //! The answer in full, for `why --all` and the page's "Why": the same rows, each with its evidence.
 
+use std::collections::BTreeSet;
+
+use highwater_protocol::Micros;
 use highwater_protocol::order::each_once;
 use highwater_sim::ledger::harms::{Kind, Owner};
 use highwater_words::count;
@@ -109,7 +112,16 @@ impl StoryWriter<'_> {
     fn with_evidence(&self, rows: &[Row], reasons: &[Reason]) -> Vec<(Step, Vec<Reason>)> {
         let first = Shown::of(self.diagnosis.rows(self.diagnosis.first_kind()));
         let steps = rows.iter().map(|row| self.step(row, first.number(row)));
-        steps.zip(self.why.evidence_for(rows, reasons)).collect()
+        let evidence = self.why.evidence_for(rows, reasons).into_iter();
+        steps.zip(evidence.map(|reasons| self.without_repeats(reasons))).collect()
+    }
+
+    /// Several partitions can have the same evidence.
+    fn without_repeats(&self, mut reasons: Vec<Reason>) -> Vec<Reason> {
+        let mut said = BTreeSet::new();
+        let second = |reason: &Reason| reason.time.map(|time| time.0 / Micros::from_secs(1).0);
+        reasons.retain(|reason| said.insert((second(reason), self.sentences.because(reason))));
+        reasons
     }
 }
 

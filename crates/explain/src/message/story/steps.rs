@@ -15,6 +15,8 @@ use crate::message::waits::paragraph;
 
 /// The list of elections and changes has so many rows.
 const CHANGES_MAX: usize = 30;
+/// Times are shown in tenths of a second.
+const ROUNDING: Micros = Micros::from_millis(50);
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Table {
@@ -72,7 +74,7 @@ impl Step {
 
 /// An instant in seconds, also within the first of them.
 fn tenths(time: Time) -> String {
-    match (time.0 + 50_000) / 100_000 {
+    match (time + ROUNDING).0 / 100_000 {
         tenths @ 1..10 => format!("0.{tenths} s"),
         tenths => rough_instant(Time(tenths * 100_000)),
     }
@@ -83,7 +85,9 @@ impl StoryWriter<'_> {
         let t = self.texts();
         let rest = match kind {
             _ if shown.left_out == 0 => None,
-            Some(kind) if kind.is_wait() => Some(t.shorter(&rough_duration(Micros(shown.rest)))),
+            Some(kind) if kind.is_wait() => {
+                (shown.rest >= ROUNDING.0).then(|| t.shorter(&rough_duration(Micros(shown.rest))))
+            }
             _ if shown.rest > 0 => Some(t.other_records(&count(shown.rest))),
             _ => Some(t.left_out(&count(shown.left_out))),
         };

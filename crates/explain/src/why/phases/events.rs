@@ -283,7 +283,7 @@ impl Why<'_> {
         stages.collect()
     }
 
-    fn stopped_uncontrolled(&self, broker: NodeId, time: Time) -> bool {
+    pub(crate) fn stopped_uncontrolled(&self, broker: NodeId, time: Time) -> bool {
         let last = self.faults.last_at(broker, time).map(|fault| fault.kind);
         matches!(last, Some(FaultKind::Stopped(_) | FaultKind::Restarted(_)))
             && self

@@ -47,6 +47,12 @@ pub(super) fn ranked(run: &Run, ledger: &Ledger, harms: Vec<Harm>) -> Vec<(Rank,
     for (index, place) in of_time.into_iter().zip(places) {
         ranks[index].records = place;
     }
+    // A part that has taken a higher place still comes after its whole.
+    for whole in 0..ranks.len() {
+        let parts = ranks.iter().filter(|part| all[whole].kind.includes().contains(&part.kind));
+        let places = parts.map(|part| Reverse(part.records.0 + 1));
+        ranks[whole].records = places.fold(ranks[whole].records, Ord::min);
+    }
     let mut ranked = Vec::from_iter(ranks.into_iter().zip(harms));
     order::sort_by_key(&mut ranked, |(rank, _)| *rank);
     ranked
