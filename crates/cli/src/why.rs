@@ -19,7 +19,7 @@ use std::io::{self, Write};
 use unicode_width::UnicodeWidthStr;
 
 /// The trials for the first advice get about so many events. `advise` has no limit.
-const ADVICE_EVENTS_MAX: u64 = 10_000_000;
+const ADVICE_EVENTS_MAX: u64 = 40_000_000;
 
 /// Runs the script and explains what happened: in short, in full, or what
 /// lies nearest to an instant.
@@ -47,7 +47,8 @@ pub(crate) fn run(options: &arguments::Why, lang: Lang, out: &mut impl Write) ->
         }
         in_short(&verdict, out)?;
         // Trials of a replay prove nothing about the real cluster.
-        let advice = logs.is_none().then(|| first_advice(&diagnosed, lang));
+        let advise = format!("highwater advise{seed} {}", source.argument());
+        let advice = logs.is_none().then(|| first_advice(&diagnosed, lang, &advise));
         advice.flatten().iter().try_for_each(|advice| writeln!(out, "\n{advice}"))?;
         let see_all = highwater_words::texts(lang).cause.see_all(&command);
         writeln!(out, "\n{}", Paint::of_stdout().dim(&see_all))?;
@@ -135,12 +136,14 @@ impl Columns {
     }
 }
 
-/// `None` if there is nothing to advise on, or if the run is too long to try it here.
-fn first_advice(diagnosed: &Diagnosed, lang: Lang) -> Option<String> {
+/// `None` if there is nothing to advise on. A run that is too long to try here gets the `command`.
+fn first_advice(diagnosed: &Diagnosed, lang: Lang, command: &str) -> Option<String> {
     let mut advisor = Advisor::new(diagnosed);
     let mut slices = 0..ADVICE_EVENTS_MAX / run::SLICE;
     while !advisor.knows_first() && advisor.advance(run::SLICE) == Work::More {
-        slices.next()?;
+        if slices.next().is_none() {
+            return Some(highwater_words::texts(lang).summary.advise(command));
+        }
     }
     let writer = AdviceWriter::new(&diagnosed.run, lang);
     advisor.summary(&writer).into_iter().next()

@@ -28,6 +28,7 @@ pub use waits::WaitCause;
 use std::sync::Arc;
 
 use highwater_protocol::{PartitionId, Time, order};
+use highwater_sim::ledger::DELAY;
 use highwater_sim::ledger::harms::{Harm, Kind};
 use highwater_sim::waits::{WaitKind, Waiter};
 use highwater_sim::{Action, ActionKind};
@@ -194,11 +195,13 @@ pub(crate) fn leading_wait<'a>(
     // A wait explains only the records that were harmed meanwhile.
     let records = largest(rows).filter(|_| matches!(kind, Kind::Failed | Kind::Lost));
     let then = rows.iter().filter(|row| records.is_none_or(|records| row.meets(records)));
-    let waited = longest_wait(then)?.waited().filter(|waited| waited.block.is_known())?;
+    let longest = longest_wait(then)?;
+    let waited = longest.waited().filter(|waited| waited.block.is_known())?;
     let Some(first) = causes.first() else { return Some(waited).filter(|_| kind.is_wait()) };
     let stage = first.stage.as_ref().map(|stage| stage.kind);
     let is_reason = match kind {
         _ if first.bug.is_some() => false,
+        Kind::Failed if first.rule == Rule::WrittenAnyway => longest.length() > DELAY,
         Kind::Failed => !first.rule.decides_records() && stage != Some(StageKind::Died),
         Kind::Lost => stage == Some(StageKind::NeverWritten),
         // A member that is away, or too slow, has its own reason.

@@ -67,7 +67,8 @@ impl<'a> Verdict<'a> {
         let story = self.story();
         let remarks = self.remarks().into_iter();
         let remarks = remarks.filter(|remark| !remark.is_minor || story.kind.is_none());
-        story.notes.iter().cloned().chain(remarks.map(|remark| remark.text)).collect()
+        let notes = story.beside.iter().chain(&story.notes).cloned();
+        notes.chain(remarks.map(|remark| remark.text)).collect()
     }
 
     /// The worst that happened and its reason, each further harm with its own, the rest about data,

@@ -1531,7 +1531,7 @@ export interface Story {
   setting: string | null;
   /** Every harm of each client: `name`, and what it `saw`. Empty if the headline says it all. */
   clients: StoryClient[];
-  /** The rows of the worst harm, in order of time: at most six. */
+  /** The rows of the worst harm, in order of time. The smallest of many are left out. */
   steps: StoryStep[];
   /** Each further harm with its reason, the worst first. */
   further: string[];

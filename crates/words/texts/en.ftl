@@ -2869,7 +2869,7 @@ txn-late-commit = A late commit of an earlier transaction reached the coordinato
 txn-late-abort = A late abort of an earlier transaction reached the coordinator. Both had the same producer epoch, so it aborted this one.
 txn-late-write = The leader appended the records, after their transaction had ended.
 txn-timed-out = The coordinator aborted the transaction, when it had been open for longer than transaction.timeout.ms ({ $timeout }). That raises the producer's epoch, so the transaction's later writes and its commit are refused.
-txn-taken-over = Another process claimed the transactional.id. That aborts the open transaction, and fences the old producer.
+txn-taken-over = Another process claimed the transactional.id. That fences the old producer, and aborts its transaction if one is open.
 # $node, $error
 txn-failed = { $node } got { $error }, and could not go on with its transaction.
 txn-reads-uncommitted = With isolation.level=read_uncommitted, a consumer gets every record, whatever becomes of its transaction.
@@ -5959,9 +5959,9 @@ wait-unclean-election = An unclean election was allowed by now, but { $who } had
 # $who, $whom, $partition, $detail, $count
 wait-new-leader = { $whom } led { $partition }, but { $who } had not turned to it yet.
 # $who, $whom, $partition, $detail, $count
-wait-controller = No leader could be elected, and no broker added or removed, without { $whom }.
+wait-controller = Without { $whom }, nobody could change a leader or an ISR.
 # $who, $whom, $partition, $detail, $count
-wait-quorum = No majority of the { $detail } controllers could reach each other, so nobody could change a leader or an ISR.
+wait-quorum = No majority of the { $detail } controllers was available, so nobody could change a leader or an ISR.
 # $who, $whom, $partition, $detail, $count
 wait-controller-election = The controllers first had to elect an active one. They give up on the old one after controller.quorum.fetch.timeout.ms ({ $detail }).
 # $who, $whom, $partition, $detail, $count
@@ -7008,8 +7008,8 @@ reason-sent-again = { $producers } retried after an error without idempotence, a
 # $count, $error
 reason-written-anyway =
     { $count ->
-        [one] The leader had written it before { $error }: { $count } is in the log despite the error.
-       *[other] The leader had written them before { $error }: { $count } are in the log despite the error.
+        [one] { $count } is in the log despite the error: the leader had written it before { $error }.
+       *[other] { $count } are in the log despite the error: the leader had written those before { $error }.
     }
 # $limit, $owner
 reason-too-large = The records exceed { $limit }, which { $owner } enforces.
@@ -7425,7 +7425,7 @@ row-resumed = { $nodes } resumed
 row-healed = the link was repaired
 row-freed = room was made on the disk
 row-request = the administrator ran `{ $action }`
-row-action = the script had `{ $action }`
+row-action = the script ran `{ $action }`
 row-elected = { $broker } was elected
 # $broker, $isr
 row-elected-with = { $broker } was elected, and the ISR became { $isr }

@@ -4505,7 +4505,7 @@ wait-eligible-replica = { $partition } 没有 leader，只有 { $whom } 可以�
 wait-out-of-sync = { $whom } 在运行，但未同步（unclean.leader.election.enable=false）。
 wait-unclean-election = 此时已允许 unclean 选举，但 { $who } 还没有尝试。
 wait-new-leader = { $partition } 的 leader 是 { $whom }，但 { $who } 还没有转向它。
-wait-controller = 没有 { $whom }，就无法选举 leader，也无法加入或移除 broker。
+wait-controller = 没有 { $whom }，就无法变更 leader 或 ISR。
 wait-quorum = { $detail } 个控制器中，能互相通信的不到多数，因此无法变更 leader 或 ISR。
 wait-controller-election = 必须先选出新的活跃控制器。控制器经过 controller.quorum.fetch.timeout.ms（{ $detail }）才放弃原来的那个。
 wait-group-coordinator = { $who } 需要组协调器，即 { $partition } 的 leader。
@@ -5119,7 +5119,7 @@ reason-small-isr = min.insync.replicas={ $minimum } 时，ISR 只剩 { $isr } �
 reason-overtaken = { $producers } 未启用幂等，后发的批次先于重试的批次写入。
 reason-sent-again-unanswered = { $producers } 没有收到响应就重试，又未启用幂等。
 reason-sent-again = 消息其实已经写入，{ $producers } 却在收到错误后重试，又未启用幂等。
-reason-written-anyway = leader 先写入了消息，之后才返回 { $error }：虽然报错，{ $count } 条消息仍在日志里。
+reason-written-anyway = 虽然报错，仍有 { $count } 条消息在日志里：leader 先写入了它们，之后才出现 { $error }。
 reason-too-large = 消息大小超过了 { $owner } 的限制 { $limit }。
 reason-retention = { $consumer } 还没读到，消息就因 { $limit } 被删除了。
 reason-latest = auto.offset.reset=latest 又跳过了剩下的消息。

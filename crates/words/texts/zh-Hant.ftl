@@ -4505,7 +4505,7 @@ wait-eligible-replica = { $partition } 沒有 leader，只有 { $whom } 可以�
 wait-out-of-sync = { $whom } 在執行，但未同步（unclean.leader.election.enable=false）。
 wait-unclean-election = 此時已允許 unclean 選舉，但 { $who } 還沒有嘗試。
 wait-new-leader = { $partition } 的 leader 是 { $whom }，但 { $who } 還沒有轉向它。
-wait-controller = 沒有 { $whom }，就無法選舉 leader，也無法加入或移除 broker。
+wait-controller = 沒有 { $whom }，就無法變更 leader 或 ISR。
 wait-quorum = { $detail } 個控制器中，能互相通訊的不到多數，因此無法變更 leader 或 ISR。
 wait-controller-election = 必須先選出新的活躍控制器。控制器經過 controller.quorum.fetch.timeout.ms（{ $detail }）才放棄原來的那個。
 wait-group-coordinator = { $who } 需要組協調器，即 { $partition } 的 leader。
@@ -5119,7 +5119,7 @@ reason-small-isr = min.insync.replicas={ $minimum } 時，ISR 只剩 { $isr } �
 reason-overtaken = { $producers } 未啟用冪等，後發的批次先於重試的批次寫入。
 reason-sent-again-unanswered = { $producers } 沒有收到回應就重試，又未啟用冪等。
 reason-sent-again = 訊息其實已經寫入，{ $producers } 卻在收到錯誤後重試，又未啟用冪等。
-reason-written-anyway = leader 先寫入了訊息，之後才回傳 { $error }：雖然回報錯誤，{ $count } 筆訊息仍在日誌裡。
+reason-written-anyway = 雖然回報錯誤，仍有 { $count } 筆訊息在日誌裡：leader 先寫入了它們，之後才出現 { $error }。
 reason-too-large = 訊息大小超過了 { $owner } 的限制 { $limit }。
 reason-retention = { $consumer } 還沒讀到，訊息就因 { $limit } 被刪除了。
 reason-latest = auto.offset.reset=latest 又跳過了剩下的訊息。

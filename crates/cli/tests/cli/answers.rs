@@ -12,6 +12,7 @@ mod readers;
 mod records;
 mod remedies;
 mod rows;
+mod several_faults;
 mod spellings;
 mod stalls;
 mod static_members;

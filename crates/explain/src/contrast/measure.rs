@@ -192,7 +192,11 @@ impl Pair<'_> {
             is_new: measure.amount(self.before) == 0,
         });
         let mut all = Vec::from_iter(grown.chain(self.grown_for_clients()));
-        order::sort_by_key(&mut all, |shift| shift.measure == Measure::Latency);
+        order::sort_by_key(&mut all, |shift| match shift.measure {
+            Measure::Latency => 2,
+            Measure::Harm(Kind::Behind | Kind::Lagging) => 1,
+            _ => 0,
+        });
         all
     }
 

@@ -28,7 +28,7 @@ impl AdviceWriter<'_> {
                 false => self.named(same, settings),
             }
         });
-        written.collect::<Vec<_>>().join(separator)
+        highwater_protocol::order::each_once(written).join(separator)
     }
 
     /// Unlimited retries in words, with the library's name for them if it has its own.

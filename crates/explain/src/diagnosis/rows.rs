@@ -93,12 +93,15 @@ impl Row {
 
     /// If there is no room for all rows, those with the lowest rank stay.
     fn rank(&self, whole: u64, longest: Micros) -> u8 {
-        use StageKind::{Copied, Lacked, Read, Stranded, Truncated};
+        use StageKind::{Copied, DiskLost, InLog, Lacked, Read, Stranded, Truncated, Unflushed};
         match &self.claim {
             _ if self.share > 0 && 10 * self.share >= whole => 0,
-            Claim::Stage(Stage { kind: Lacked | Truncated, .. }, _) | Claim::Decision(_) => 1,
+            Claim::Stage(Stage { kind: Lacked | Truncated | InLog, .. }, _) => 1,
+            Claim::Decision(_) => 1,
             Claim::Wait(_) if self.length() == longest => 1,
             Claim::Faults(_) | Claim::Action(_) => 2,
+            // These stand for their faults.
+            Claim::Stage(Stage { kind: Unflushed | DiskLost, .. }, _) => 1,
             Claim::Stage(Stage { kind: Copied | Read | Stranded, .. }, _) => 5,
             Claim::Event(Subject { what: What::Elected { .. }, .. }) | Claim::Wait(_) => 3,
             Claim::Stage(..) | Claim::OfGroup(..) | Claim::Event(_) => 4,

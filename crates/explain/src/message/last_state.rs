@@ -108,7 +108,8 @@ impl LastState {
                 let partitions = names.partitions(&copies.partitions);
                 steps.push(words.last.add_replicas(&partitions, &count(copies.replicas)));
             }
-            Some(copies) if steps.is_empty() => {
+            // Without a leader, nobody can catch up.
+            Some(copies) if steps.is_empty() && copies.shortage != Shortage::NoLeader => {
                 steps.push(words.last.let_catch_up(&names.nodes(&copies.missing)));
             }
             _ => {}

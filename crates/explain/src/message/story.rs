@@ -40,6 +40,8 @@ pub struct Story {
     pub table: Table,
     /// The worst first.
     pub further: Vec<Further>,
+    /// The duplicates that the headline names after another harm, with their own reason.
+    pub beside: Option<String>,
     /// What held, how much of the harm is chance, and other ways to it.
     pub notes: Vec<String>,
     /// The key of the setting that decided.
@@ -144,13 +146,17 @@ impl<'a> StoryWriter<'a> {
         let held = held.filter(|it| matches!(it, Conclusion::ExactlyOnce { .. }));
         let notes = absorbed.into_iter().skip(self.absorbed_in_line_two());
         let notes = notes.chain(held.map(|conclusion| conclusion.sentence(lang)));
+        let further = self.further();
+        let repeats = assessment.repeats_in_line_one().map(|harm| harm.impact.kind);
+        let beside = further.iter().find(|it| Some(it.kind) == repeats && it.reason.is_some());
         Story {
             kind,
+            beside: beside.map(Further::line),
             headline: assessment.first_line(lang),
             reason: self.line_two(),
             clients: self.what_clients_saw(),
             table: self.table(kind, &Shown::of(self.diagnosis.rows(kind))),
-            further: self.further(),
+            further,
             notes: notes.chain(self.notes_of_trials()).collect(),
             setting: self.deciding_setting(),
         }

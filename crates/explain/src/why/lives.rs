@@ -3,7 +3,7 @@
 
 use highwater_protocol::transaction::Ending;
 use highwater_protocol::{
-    Acks, ChangeCause, ErrorCode, Event, Micros, NodeId, PartitionId, Time, order,
+    Acks, ChangeCause, ErrorCode, Event, Micros, NodeId, Offset, PartitionId, Time, order,
 };
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{Answer, RecordRun, Span, TransactionFate};
@@ -296,7 +296,9 @@ impl Why<'_> {
         let deposed = self.last_change(id, written.1, |change| {
             change.moves_leader() && change.before.leader == Some(leader)
         });
-        let Some(change) = deposed.filter(|_| is_deposed) else { return vec![first] };
+        let Some(change) = deposed.filter(|_| is_deposed) else {
+            return self.by_isr(first, stage(AckedByIsr), (id, place.offset));
+        };
         let since = change.time;
         let before = u64::try_from(self.log_end(id, leader, since) - place.offset)
             .unwrap_or(0)
@@ -305,10 +307,33 @@ impl Why<'_> {
             when: (since.max(written.0), written.1),
             ..stage(AckedUnaware).of(records.count - before)
         };
-        let successor = change.after.leader.filter(|_| records.loss.is_some());
+        // A later election is a stage of all the records.
+        let election = records.loss.as_ref().and_then(|loss| loss.election);
+        let successor =
+            election.filter(|won| won.time < records.produced.1).and(change.after.leader);
         let lacked = successor.map(|node| Stage::new(Lacked, node, (since, since)).of(before));
         let earlier = Stage { when: (written.0, since), ..first.of(before) };
         [earlier].into_iter().chain(lacked).chain([later]).collect()
+    }
+
+    /// Splits acknowledgements from `offset` on where the ISR became the one that they name. The
+    /// earlier ones are `plain`.
+    fn by_isr(
+        &self,
+        stage: Stage,
+        plain: Stage,
+        (id, offset): (PartitionId, Offset),
+    ) -> Vec<Stage> {
+        let (from, to) = stage.when;
+        let shrunk = self.last_change(id, to, |it| it.before.isr != it.after.isr);
+        let shrunk = shrunk.filter(|it| stage.kind == StageKind::AckedByFewer && it.time > from);
+        let split = shrunk.and_then(|change| {
+            let committed = self.partition(id)?.high_watermark.at(change.time)?;
+            Some((change.time, u64::try_from(committed - offset).ok()?.min(stage.records)))
+        });
+        let Some((since, before)) = split else { return vec![stage] };
+        let earlier = Stage { when: (from, since), ..plain.of(before) };
+        vec![earlier, Stage { when: (since, to), records: stage.records - before, ..stage }]
     }
 
     /// Who read records, how their transaction ended, and where they were removed.
@@ -425,10 +450,11 @@ impl Why<'_> {
     fn failure(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
         let (node, now) = (self.run.producer_node(producer), self.run.now());
         let fate = if records.presence.is_kept() { StageKind::InLog } else { StageKind::NotInLog };
+        let written = records.answered.filter(|_| fate == StageKind::InLog);
         let stages = [
             Stage::new(StageKind::Sent, node, records.produced),
             self.given_up(producer, records),
-            Stage::new(fate, node, (now, now)),
+            Stage::new(fate, node, written.unwrap_or((now, now))),
         ];
         stages.into_iter().map(|stage| stage.of(records.count)).collect()
     }

@@ -135,7 +135,7 @@ impl Why<'_> {
             Value::Duration(it.transaction_timeout_ms)
         });
         let within = || self.facts().iter().filter(|(_, fact)| (from..=to).contains(&fact.time));
-        let abort = within().rev().find_map(|(id, fact)| {
+        let aborts = within().rev().filter_map(|(id, fact)| {
             let reason = match fact.event {
                 TraceEvent::Node(Event::TransactionTimedOut { id }) if Some(id.0) == own => {
                     Reason::from(InTransaction::TransactionTimedOut).by(timeout)
@@ -151,6 +151,18 @@ impl Why<'_> {
                 _ => return None,
             };
             Some(reason.at(fact.time, *id))
+        });
+        // A producer is fenced by the first claim after its own.
+        let claimed = within().rfind(|(_, fact)| {
+            matches!(fact.event, TraceEvent::Node(Event::TransactionsInitialized { .. }))
+                && fact.node == node
+        });
+        let since = claimed.map(|(_, fact)| fact.time);
+        let abort = aborts.reduce(|last, earlier| {
+            let is_claim =
+                |it: &Reason| it.because == Because::Transaction(InTransaction::TakenOver);
+            let is_first = is_claim(&last) && is_claim(&earlier) && earlier.time >= since;
+            if is_first { earlier } else { last }
         });
         let error = || {
             within().rev().find_map(|(id, fact)| match fact.event {

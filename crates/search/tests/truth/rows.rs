@@ -152,7 +152,11 @@ fn claim(case: &Case, kind: Option<Kind>, row: &Row, claims: &mut Claims) {
                     && it.setting == stage.setting
                     && row.times.iter().any(|when| when.0 <= it.when.0 && it.when.1 <= when.1)
             });
+            let harmed = case.assessment.harms().amount(kind.unwrap());
             own.map(|it| it.records).sum::<u64>() == stage.records
+                && (stage.kind != StageKind::Lacked
+                    || kind != Some(Kind::Lost)
+                    || stage.records <= harmed)
         }),
         Claim::OfGroup(kind, group) => {
             let parts = case.assessment.harms().get(*kind).unwrap().parts.iter();

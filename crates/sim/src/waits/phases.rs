@@ -240,6 +240,10 @@ pub(super) fn merged(states: &[Phase]) -> Vec<Phase> {
     all = joined(all, |last, next| {
         last.length() < BRIEF || next.length() < BRIEF && next.ending == Ending::Open
     });
+    // Retries cut a wait into many states, so from here on its whole length counts.
+    for Merged(phase, longest, _) in &mut all {
+        *longest = phase.length();
+    }
     all = joined(all, |last, next| {
         last.goes_on_in(next) || last.is_retry() && next.is_retry() || next.length() < BRIEF
     });

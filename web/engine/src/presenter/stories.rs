@@ -85,7 +85,8 @@ impl State {
         let advice =
             |id: &'static str| Some((id.into(), done.first_advice(&*self.advised()?, now.lang)?));
         let Table { steps, rest, .. } = &story.table;
-        let mut rows = now.steps(steps, rest.iter().chain(&story.notes).cloned().collect());
+        let notes = rest.iter().chain(&story.beside).chain(&story.notes);
+        let mut rows = now.steps(steps, notes.cloned().collect());
         for (row, is_now) in rows.steps.iter_mut().zip(current(steps, now.time)) {
             row.is_now = is_now;
         }

@@ -225,7 +225,7 @@ fn a_harm_is_not_called_normal_if_a_part_of_it_is_not() {
 fn steps_do_not_mislead() {
     why("throttled-return").says(&["70–75.9 s", "checks that only after a write"]);
     why("replaced-broker").says(&["in place of broker 2", "Broker 2 joined the ISR of orders/2"]);
-    why("follower-stops").says(&["left the ISR, which is now [1, 2]", "rejoined the ISR"]);
+    why("follower-stops").says(&["left the ISR", "→ [1, 2]", "joined the ISR"]);
     why("retired-too-early").says(&["100–196.2 s ", "Until the ISR became [3, 6]"]);
     example("why", "no-fsync").says(&["2 s ", "Broker 1 lost power"]);
     example("why", "keys").lacks(" ms instead of").lacks("more harms");

@@ -15,7 +15,7 @@ fn a_story_names_the_broker_and_its_role() {
     assert_says(&ask("why", &format!("{CLUSTER}{lines}")).0, "The leader, broker 2, was down");
     let cut = "at 10s cut coordinator of group billing <-> all for 30s";
     let story = ask("why --all", &format!("{CLUSTER}{MEMBER}\n{cut}")).0;
-    assert_says(&story, "couldn't reach the coordinator, broker 3");
+    assert_says(&story, "broker 3, which had been replaced as group coordinator");
 }
 
 #[test]

@@ -89,7 +89,7 @@ fn a_reset_skips_more_than_retention_deleted() {
     ask("why", script).says(&[
         "retention.ms (10 s) deleted",
         "latest skipped the rest too",
-        "below offset 98",
+        "below offset 295",
         "Offset 80 was not in the log",
         "offset 385",
     ]);

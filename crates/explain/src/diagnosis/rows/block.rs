@@ -145,6 +145,11 @@ impl<'a> Reading<'a> {
         Some((first, order::distinct(like.map(|wait| wait.node))))
     }
 
+    fn has_lost_its_log(&self, node: NodeId) -> bool {
+        let is_offline = |kind| matches!(kind, WaitKind::LogDirFailed | WaitKind::LogDirOffline);
+        self.chain.iter().any(|wait| wait.node == node && is_offline(wait.kind))
+    }
+
     fn take_state(&mut self, node: NodeId) -> Option<WaitKind> {
         self.take(|wait| wait.node == node && is_out(wait.kind)).map(|(wait, _)| wait.kind)
     }
@@ -212,15 +217,17 @@ impl Why<'_> {
             _ if wait.kind == Down && phase.chain.contains(&Wait::new(DiskFull, wait.node)) => {
                 false
             }
+            _ if wait.kind == CatchUp && reading.has_lost_its_log(wait.node) => false,
             Blocker::OldLeader { former, stay, .. } => {
                 let is_unaware = self.is_with_controller(wait) && *stay != Stay::Confined;
                 wait.node == *former && (is_out(wait.kind) || is_unaware)
                     || matches!(wait.kind, Backoff | MetadataAge)
                     || is_cut(wait.kind) && wait.node == phase.chain[0].node
             }
-            // The former leader's waits are beside the point.
+            // What the former leader waited for is beside the point.
             Blocker::Rule(rule) if has_moved && rule.kind == MinIsr => {
-                phase.chain.iter().skip_while(|it| it.kind != NewLeader).any(|it| it == *wait)
+                let mut later = phase.chain.iter().skip_while(|it| it.kind != NewLeader);
+                is_out(wait.kind) || later.any(|it| it == *wait)
             }
             _ if wait.kind == DeadConnection => {
                 reading.find(|kind| kind == EligibleReplica || is_out(kind)).is_none()
@@ -232,7 +239,16 @@ impl Why<'_> {
                     || reading.find(|it| matches!(it, IsrChange | NoController)).is_some()
             }
         };
-        let besides = phase.chain.iter().filter(is_relevant).map(lasting).take(BESIDES_MAX);
+        // A node that is out gets no requests, whichever direction is cut.
+        let as_said = |wait: &Wait| match wait.kind {
+            ResponsesCut
+                if phase.chain.iter().any(|it| is_out(it.kind) && wait.peers == [it.node]) =>
+            {
+                Wait { kind: Cut, ..lasting(wait) }
+            }
+            _ => lasting(wait),
+        };
+        let besides = phase.chain.iter().filter(is_relevant).map(as_said).take(BESIDES_MAX);
         Block { besides: besides.collect(), by, partition }
     }
 

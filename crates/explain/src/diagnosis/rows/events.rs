@@ -1,6 +1,7 @@
 //! Which rows a harm has, or one event, or a run without harm; and the evidence for each row.
 
 use highwater_protocol::{PartitionId, Time, order};
+use highwater_sim::ledger::DELAY;
 use highwater_sim::ledger::harms::{Harm, Kind, Owner};
 use highwater_sim::pause::at_once;
 
@@ -90,8 +91,23 @@ impl Why<'_> {
         // A line can repeat its fault when the harm is done.
         let done = rows.iter().map(|row| row.when().1).max();
         faults.retain(|fault| done.is_none_or(|done| fault.when().0 <= done));
+        faults.retain(|fault| !rows.iter().any(|row| self.waits_out(row, fault)));
         rows.extend(faults);
         sorted(rows)
+    }
+
+    /// Whether a wait names a fault, and has the same times.
+    fn waits_out(&self, wait: &Row, fault: &Row) -> bool {
+        let (Some(waited), Claim::Faults(faults)) = (wait.waited(), &fault.claim) else {
+            return false;
+        };
+        let phase = &waited.phases[0].1;
+        let is_near = |one: Time, other: Time| one.0.abs_diff(other.0) <= DELAY.0;
+        is_near(wait.when().0, fault.when().0)
+            && is_near(wait.when().1, fault.when().1)
+            && wait.length() > DELAY
+            && matches!(faults[..], [only] if waited.block.subject() == only.kind.node()
+                && phase.chain.iter().any(|it| self.fault_of(it, phase.seen) == Some(only)))
     }
 
     /// The rows of the part of a harm, or of the wait, that a subject is about.

@@ -190,9 +190,13 @@ impl Why<'_> {
     }
 
     fn until(&self, phase: &Phase, block: &Block) -> Vec<Until> {
+        let lacks_replicas =
+            block.is_rule(WaitKind::MinIsr) || block.is_rule(WaitKind::EligibleReplica);
         let cause = match &phase.ending {
             Ending::Open => return vec![Until::Open],
             Ending::Timeout(wait) if wait.kind == WaitKind::ControllerElection => None,
+            // A client's next attempt brings no replica back.
+            Ending::Timeout(wait) if wait.kind.is_attempt() && lacks_replicas => None,
             Ending::Timeout(wait) => Some(Until::Timer(timer(wait))),
             Ending::Action(index) => self.request(*index).or_else(|| self.repair(phase)),
             Ending::Progress => self.running(phase).or_else(|| self.repair(phase)),

@@ -19,17 +19,23 @@ pub(super) struct OutageWords {
     pub length: String,
 }
 
+const BREAK: Micros = Micros::from_millis(1);
+
 impl OutageWords {
     pub(super) fn of(harm: &StatedHarm, t: &VerdictTexts) -> Option<OutageWords> {
         let Figure::Outages { intervals, partitions } = &harm.impact.figure else { return None };
         let all = rough_duration(total(intervals));
+        // One record that gets through doesn't make two outages.
+        let breaks = intervals.array_windows().filter(|[one, next]| next.0.since(one.1) > BREAK);
+        let times = breaks.count() + 1;
         let length = match intervals[..] {
             [(_, to)] if *partitions > 1 && to == harm.end => t.for_up_to_the_end(&all),
             [_] if *partitions > 1 => t.for_up_to(&all),
             _ if *partitions > 1 => t.for_up_to_in_all(&all),
             [only] => stretch(only, harm.end, t),
-            [_, _] => t.for_twice(&all),
-            _ => t.for_often(&all, &count(intervals.len())),
+            [(from, _), .., (_, to)] if times == 1 => stretch((from, to), harm.end, t),
+            _ if times == 2 => t.for_twice(&all),
+            _ => t.for_often(&all, &count(times)),
         };
         let partitions = match *partitions {
             0 => None,

@@ -8,6 +8,7 @@ use highwater_words::count;
 use super::StoryWriter;
 use crate::diagnosis::{Absorber, Absorption, Rule};
 use crate::figures::rough_duration;
+use crate::message::join;
 use crate::why::{Fault, FaultKind};
 
 impl StoryWriter<'_> {
@@ -67,7 +68,10 @@ impl StoryWriter<'_> {
                 order::sort_by_key(&mut distinct, |fault| Reverse(fault.kind.latency()));
                 self.closed(self.sentences.faults(&distinct[..1]))
             }
-            Absorber::Planned => self.closed(self.sentences.faults(&faults[..1])),
+            Absorber::Planned if self.has_left_silently(nodes[0], faults[0].time) => {
+                join(&t.nobody_waited(fault), self.reasons().static_member)
+            }
+            Absorber::Planned => t.nobody_waited(fault),
         }
     }
 

@@ -3,6 +3,7 @@
 use highwater_protocol::message::Assignment;
 use highwater_protocol::{Acks, Micros, NodeId, PartitionId, Time};
 
+use highwater_sim::ledger::harms::Kind;
 use highwater_sim::waits::{Wait, WaitKind, Waiter};
 use highwater_words::{RowTexts, count};
 
@@ -10,7 +11,7 @@ use super::StoryWriter;
 use crate::diagnosis::rows::{Block, Blocker, Stay, Until, Waited};
 use crate::figures::{duration, list, rough_duration};
 use crate::message::waits::paragraph;
-use crate::why::FaultKind;
+use crate::why::{Because, FaultKind, InGroup};
 
 /// Where the sentence of a wait stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -18,7 +19,7 @@ pub(super) enum Place {
     Row,
     /// There it has its rule's general clause.
     LineTwo,
-    /// In line two, before what it did to records. There it has only the first further wait.
+    /// In line two, before what it did to records. There it has only one further wait.
     BeforeConsequence,
 }
 
@@ -34,7 +35,8 @@ impl StoryWriter<'_> {
             Blocker::Rule(wait) => said(std::slice::from_ref(wait)),
             _ => self.blocker(waited, is_line_two),
         };
-        let first = besides.chunk_by(|one, next| one.kind == next.kind).next();
+        let alike = besides.chunk_by(|one, next| one.kind == next.kind);
+        let first = alike.min_by_key(|waits| !waits[0].kind.is_fault());
         let brief = first.filter(|_| place == Place::BeforeConsequence);
         let mut all = [rule, said(brief.unwrap_or(besides))];
         // "Broker 2 was in the ISR" means nothing before its slowness is known.
@@ -143,10 +145,20 @@ impl StoryWriter<'_> {
                 t.static_member
             }
             Blocker::Rule(wait) => return self.missing_replicas(wait, *id, seen),
-            Blocker::Pace { member, .. } => return self.idle_members(self.why.group_of(*member)?),
+            Blocker::Pace { member, .. } => {
+                let idle = || self.idle_members(self.why.group_of(*member)?);
+                return self.missed_poll(*member).or_else(idle);
+            }
             _ => return None,
         };
         Some(general.to_owned())
+    }
+
+    /// That a slow member had to process records again.
+    fn missed_poll(&self, member: NodeId) -> Option<String> {
+        let timeout = Because::Group(InGroup::PollTimedOut { member });
+        let causes = self.diagnosis.causes(Some(Kind::Repeated));
+        self.ruling(causes.iter().find(|cause| cause.because() == Some(&timeout))?)
     }
 
     /// Why a partition had no replica to spare.
@@ -174,7 +186,7 @@ impl StoryWriter<'_> {
     }
 
     /// Whether a static member was stopped in good order.
-    fn has_left_silently(&self, member: NodeId, time: Time) -> bool {
+    pub(super) fn has_left_silently(&self, member: NodeId, time: Time) -> bool {
         let spec = self.run().consumer_index(member).map(|it| &self.run().schedule().consumers[it]);
         spec.is_some_and(|spec| spec.config.group_instance_id.is_some())
             && self.why.faults().last_at(member, time).is_some_and(|fault| fault.kind.is_planned())

@@ -82,7 +82,9 @@ impl<'a> Scope<'a> {
                 let policy = why.policy_after_retention(member, (id, from), start.time);
                 let reset = Reason::from(InGroup::ResetByPolicy { member, from, to });
                 let reset = reset.at(start.time, start.fact).by(policy);
-                if let Some(expired) = why.expired_below(id, from, start.time) {
+                // The last deletion says how much was gone by then.
+                let gone = why.log_start(id, start.time).map_or(from, |first| from.max(first - 1));
+                if let Some(expired) = why.expired_below(id, gone, start.time) {
                     return [vec![expired, reset], self.before(start), self.held_up(start.time)]
                         .concat();
                 }

@@ -234,9 +234,14 @@ impl GroupReader<'_> {
             });
             let first_failure = failed.map_or(until, |(_, from)| from);
             let (member, from) = self.overdue(read, since, (ahead, first_failure)).or(failed)?;
+            let config = &self.run.schedule().consumers[usize::from(member)].config;
+            // A commit after each poll has hung since then, also if it failed only later.
+            let is_due = matches!(config.commit, CommitMode::After | CommitMode::Transaction)
+                && owner_at(read, ahead) == Some(member);
+            let due = self.end_of_poll(read, config, ahead).filter(|_| is_due);
+            let from = due.map_or(from, |due| from.min(due));
             let handover = read.owners.iter().map(|(time, _)| *time).find(|time| *time > from);
             let failing = handover.map_or(until, |time| time.min(until)).since(from);
-            let config = &self.run.schedule().consumers[usize::from(member)].config;
             // Only the script's next `commit` could show whether commits still fail.
             if config.commit == CommitMode::Never && until == self.run.now() {
                 return None;
