@@ -108,5 +108,5 @@ test("a frame has the title, and goes through the notes or the story's steps", a
   await open(other, `${url}?embed${link(LOSS)}&t=15s&charts=animation,shared`);
   await other.locator(by("tour"), { hasText: "step by step" }).waitFor();
   await use(other, ui.tourGo).click();
-  await stop(other, "Step 1 of 4");
+  await stop(other, "Step 1 of 5");
 });

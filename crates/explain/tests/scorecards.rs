@@ -142,3 +142,11 @@ fn no_result_depends_on_the_order_of_questions() {
         assert_eq!(Verdict::new(&other, Lang::En).lines(), lines, "{}", preset.id);
     }
 }
+
+#[test]
+fn each_harm_that_a_client_can_see_has_its_words() {
+    use highwater_explain::causes::Kind;
+    for kind in Kind::ALL.iter().filter(|kind| **kind != Kind::Unfinished) {
+        assert_ne!(highwater_words::by_kind::saw(Lang::En, kind.name(), "2"), "", "{kind:?}");
+    }
+}

@@ -56,7 +56,9 @@ fn narration(ui: &Ui, own: &Narration, remarks: Html) -> Html {
             { for own.suggestions.iter().map(suggestion) }
             if !own.clients.is_empty() {
                 <h2>{ highwater_words::row(ui.lang).clients }</h2>
-                <dl class="clients" data-testid="clients-saw">{ for own.clients.iter().map(client) }</dl>
+                <dl class="clients" data-testid="clients-saw">
+                    { for own.clients.iter().map(client) }
+                </dl>
             }
             if let Some(story) = &own.story {
                 if !story.steps.is_empty() { <h2>{ highwater_words::story(ui.lang).heading }</h2> }

@@ -175,12 +175,20 @@ impl<'a> Shown<'a> {
 /// In order of time. At one instant, a cause comes before its effects.
 fn sorted(mut rows: Vec<Row>) -> Vec<Row> {
     const LEAD: Micros = Micros::from_millis(250);
-    order::sort_by_key(&mut rows, |row| match row.claim {
-        Claim::Faults(_) | Claim::Action(_) => (row.when().0, 0),
-        Claim::Decision(_) => (row.when().0, 1),
-        // A wait counts from the last record that got through, which is a little before its fault.
-        Claim::Wait(_) if row.share == 0 => (row.when().0 + LEAD, 3),
-        _ => (row.when().0, 2),
+    let faults = rows.iter().filter(|row| matches!(row.claim, Claim::Faults(_) | Claim::Action(_)));
+    let faults = Vec::from_iter(faults.map(|row| row.when().0));
+    order::sort_by_key(&mut rows, |row| {
+        let from = row.when().0;
+        match row.claim {
+            Claim::Faults(_) | Claim::Action(_) => (from, 0),
+            // A wait counts from the last record that got through, a little before its fault.
+            Claim::Wait(_) if row.share == 0 => {
+                let own = faults.iter().filter(|time| **time <= from + LEAD);
+                (own.copied().fold(from, Time::max), 1)
+            }
+            Claim::Decision(_) => (from, 1),
+            _ => (from, 2),
+        }
     });
     rows
 }

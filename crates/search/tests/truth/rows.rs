@@ -2,6 +2,7 @@
 
 use highwater_explain::causes::Kind;
 use highwater_explain::diagnosis::rows::{Blocker, Claim, Row, Shown, Stay, Until, Waited};
+use highwater_explain::why::StageKind;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Micros, NodeId, PartitionId, Time};
 use highwater_sim::ledger::harms::Figure;
@@ -31,7 +32,23 @@ fn process(run: &Run, node: NodeId, time: Time) -> Process {
 fn blocks(run: &Run, waited: &Waited, time: Time) -> bool {
     let id = waited.block.partition;
     let now = state(run, id, time);
-    let holds = |wait: &Wait| agrees(run, id, time, wait);
+    // A row says "down" from the beginning of a shutdown, and through a start that fails.
+    let is_going_down = |node: NodeId| {
+        let mut later = run.history().broker(node).into_iter().flat_map(|it| &it.states);
+        let next = later.find(|it| it.0 > time).map(|it| it.1);
+        match run.probe(time, |it| it.process(node)) {
+            Process::Stopping => true,
+            Process::Starting => next == Some(Process::Down),
+            _ => false,
+        }
+    };
+    let holds = |wait: &Wait| match wait.kind {
+        WaitKind::EarlierRequest | WaitKind::EarlierRecords => {
+            waited.phases.iter().any(|(outage, _)| agrees(run, outage.partition, time, wait))
+        }
+        WaitKind::Down if is_going_down(wait.node) => true,
+        _ => agrees(run, id, time, wait),
+    };
     let is = |node: &NodeId, kind: &WaitKind| holds(&Wait::new(*kind, *node));
     let is_cut = |one: NodeId, other: NodeId| run.probe(time, |it| it.link(one, other).is_cut);
     let in_isr = |nodes: &[NodeId]| nodes.iter().all(|node| now.isr.contains(node));
@@ -152,7 +169,7 @@ fn claim(case: &Case, kind: Option<Kind>, row: &Row, claims: &mut Claims) {
                     && it.setting == stage.setting
                     && row.times.iter().any(|when| when.0 <= it.when.0 && it.when.1 <= when.1)
             });
-            let harmed = case.assessment.harms().amount(kind.unwrap());
+            let harmed = case.assessment.harms().get(kind.unwrap()).unwrap().amount();
             own.map(|it| it.records).sum::<u64>() == stage.records
                 && (stage.kind != StageKind::Lacked
                     || kind != Some(Kind::Lost)
@@ -188,7 +205,10 @@ fn add_up(case: &Case, claims: &mut Claims) {
             | (Figure::Amount(records), Kind::Reordered | Kind::Skipped | Kind::Repeated) => {
                 *records
             }
-            (Figure::StoppedSince { since, .. }, _) => case.run.now().since(*since).0,
+            // The next record is sent a little after the last one that got through.
+            (Figure::StoppedSince { since, .. }, _) => {
+                case.run.now().since(rows[0].when().0.min(*since + DELAY)).0
+            }
             (figure, kind) => match figure.length(kind) {
                 Some(length) => length.0,
                 None => continue,

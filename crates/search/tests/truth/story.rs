@@ -53,12 +53,16 @@ fn measured(script: &str) -> (usize, Option<String>) {
     let length = words(&all) + words(&times) + FOOTER_WORDS;
     let rows = Vec::from_iter(steps.iter().map(|step| (step.time(), step.line())));
     let has_own_time = |step: &Step| step.text.contains(&format!(" at {}", step.time()));
+    // A wait follows its fault, although it counts from a little earlier.
+    let is_swapped = |[one, next]: &[Step; 2]| {
+        one.when().0.0 > next.when().0.0 + if next.is_wait { 250_000 } else { 0 }
+    };
     let rules = [
         ("two long lines", words(&all[..2]) > 65),
         ("too long", length > 300),
         // Each fault that a harm needs has its row.
         ("too many rows", steps.len() > 11 || steps.iter().filter(|it| it.is_wait).count() > 6),
-        ("out of order", !steps.is_sorted_by_key(|step| step.when().0.0 / 1_000_000)),
+        ("out of order", steps.array_windows().any(is_swapped)),
         ("a step repeats its time", steps.iter().any(has_own_time)),
         ("said twice", (0..rows.len()).any(|it| rows[..it].contains(&rows[it]))),
     ];

@@ -146,7 +146,11 @@ fn words(verdict: &Verdict, cause: &Cause, faults: &[Fault], claims: &mut Claims
     let lines = verdict.diagnosed.causes.lines(&cause.faults());
     let blamed = Vec::from_iter(faults.iter().filter(|fault| lines.contains(&fault.line)));
     for fault in &blamed {
-        let is_told = rows.iter().any(|row| row.times.iter().any(|when| when.0 == fault.at));
+        // A wait that lasts as long as its fault names it.
+        let is_told = rows.iter().any(|row| {
+            let margin = row.waited().map_or(0, |_| DELAY.0);
+            row.times.iter().any(|when| when.0.0.abs_diff(fault.at.0) <= margin)
+        });
         claims.check("a cause is told", is_told, &(fault.line, rows));
     }
     for row in rows {

@@ -13,7 +13,9 @@ The leader, broker 1, was down, and no other was elected before its session expi
   1  5–13.5 s   Broker 2 was down but still in the ISR, so nothing could be committed.
                 Until its session expired (broker.session.timeout.ms, 9 s). The ISR became [1, 3].
   2  25–33.8 s  The leader, broker 1, was down.
-                Until its session expired (broker.session.timeout.ms, 9 s). Broker 3 was elected, and the ISR became [3].
+                Until its session expired (broker.session.timeout.ms, 9 s). Broker 3 was \
+elected, and the ISR became [3].
+
      Shorter waits: 643 ms.
 
 At the end, broker 1 is down, and the ISR is [2, 3].
@@ -90,7 +92,8 @@ fn a_slowdown_names_the_rule_that_makes_clients_wait() {
 #[test]
 fn the_rows_show_what_set_the_size_of_a_loss() {
     why("fire-and-forget").says(&[
-        "\nProducer filebeat kept sending to broker 1, which had been replaced as leader. A machine",
+        "\nProducer filebeat kept sending to broker 1, which had been replaced as leader.",
+        "A machine",
         "15–23.6 s  The leader, broker 1, was without power.",
         "23.6–45 s  Producer filebeat kept sending to broker 1",
     ]);

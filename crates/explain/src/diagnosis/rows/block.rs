@@ -145,9 +145,15 @@ impl<'a> Reading<'a> {
         Some((first, order::distinct(like.map(|wait| wait.node))))
     }
 
-    fn has_lost_its_log(&self, node: NodeId) -> bool {
-        let is_offline = |kind| matches!(kind, WaitKind::LogDirFailed | WaitKind::LogDirOffline);
-        self.chain.iter().any(|wait| wait.node == node && is_offline(wait.kind))
+    /// Whether a further wait says more than that a follower was behind.
+    fn has_reason_to_lag(&self, node: NodeId) -> bool {
+        self.chain.iter().any(|wait| match wait.kind {
+            WaitKind::LeaderThrottle => wait.peers.contains(&node),
+            WaitKind::FollowerThrottle | WaitKind::LogDirFailed | WaitKind::LogDirOffline => {
+                wait.node == node
+            }
+            _ => false,
+        })
     }
 
     fn take_state(&mut self, node: NodeId) -> Option<WaitKind> {
@@ -217,7 +223,7 @@ impl Why<'_> {
             _ if wait.kind == Down && phase.chain.contains(&Wait::new(DiskFull, wait.node)) => {
                 false
             }
-            _ if wait.kind == CatchUp && reading.has_lost_its_log(wait.node) => false,
+            _ if wait.kind == CatchUp && reading.has_reason_to_lag(wait.node) => false,
             Blocker::OldLeader { former, stay, .. } => {
                 let is_unaware = self.is_with_controller(wait) && *stay != Stay::Confined;
                 wait.node == *former && (is_out(wait.kind) || is_unaware)
@@ -268,8 +274,10 @@ impl Why<'_> {
         let state = self.registration(partition, phase.seen);
         let leader = state.and_then(|state| state.leader);
         let is_of_former = matches!(wait.kind, Followers | MinIsr) && Some(wait.node) != leader;
+        // A leader that is cut off from the controller can have an ISR of its own.
+        let is_agreed = state.is_some_and(|it| wait.peers.iter().all(|peer| it.isr.contains(peer)));
         let found = match wait.kind {
-            Followers if !is_of_former => Some(reading.of_followers(wait)),
+            Followers if !is_of_former && is_agreed => Some(reading.of_followers(wait)),
             EligibleReplica if state.is_some_and(|state| state.replicas == wait.peers) => {
                 let only = wait.peer().filter(|_| wait.peers.len() == 1);
                 only.and_then(|broker| {

@@ -88,9 +88,6 @@ impl Why<'_> {
 
         let blamed = script.iter().filter(|event| event.blamed_for.contains(&harm.kind));
         let mut faults = self.of_script(blamed, &rows);
-        // A line can repeat its fault when the harm is done.
-        let done = rows.iter().map(|row| row.when().1).max();
-        faults.retain(|fault| done.is_none_or(|done| fault.when().0 <= done));
         faults.retain(|fault| !rows.iter().any(|row| self.waits_out(row, fault)));
         rows.extend(faults);
         sorted(rows)
@@ -152,11 +149,14 @@ impl Why<'_> {
         told: &[Row],
     ) -> Vec<Row> {
         let (mut rows, mut faults) = (Vec::new(), Vec::new());
+        let done = told.iter().map(|row| row.when().1).max().unwrap_or(Time::NEVER);
         for line in lines {
             let first = line.actions[0];
             let time = self.run().schedule().actions[first as usize].at;
             rows.extend(line.faults.is_empty().then(|| Row::at(time, Claim::Action(first))));
-            faults.extend(line.faults.iter().filter(|fault| !is_told_by(fault, told)));
+            // A line can repeat its fault when the harm is done.
+            let is_in_time = |it: &&Fault| it.time == line.faults[0].time || it.time <= done;
+            faults.extend(line.faults.iter().filter(is_in_time).filter(|it| !is_told_by(it, told)));
         }
         [rows, of_faults(faults)].concat()
     }

@@ -13,6 +13,8 @@ use crate::figures::{duration, list, rough_duration};
 use crate::message::waits::paragraph;
 use crate::why::{Because, FaultKind, InGroup};
 
+const FAULTS_MAX: usize = 2;
+
 /// Where the sentence of a wait stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Place {
@@ -23,10 +25,28 @@ pub(super) enum Place {
     BeforeConsequence,
 }
 
+impl Place {
+    /// The further waits that are said. Line two has the nearest one, and the faults behind it.
+    fn room_for(self, block: &Block) -> Vec<Wait> {
+        let besides = &block.besides[..];
+        let mut alike = besides.chunk_by(|one, next| one.kind == next.kind);
+        let is_fault = |waits: &&[Wait]| waits[0].kind.is_fault();
+        let said = match self {
+            Place::Row => vec![besides],
+            // An open transaction's own sentence leaves less room.
+            Place::LineTwo if !block.is_rule(WaitKind::OpenTransaction) => {
+                alike.next().into_iter().chain(alike.filter(is_fault).take(FAULTS_MAX)).collect()
+            }
+            _ => Vec::from_iter(alike.min_by_key(|it| !is_fault(it))),
+        };
+        said.concat()
+    }
+}
+
 impl StoryWriter<'_> {
     pub(super) fn block(&self, waited: &Waited, place: Place) -> String {
         let is_line_two = place == Place::LineTwo;
-        let Block { by, besides, partition } = &waited.block;
+        let Block { by, partition, .. } = &waited.block;
         let said = |waits: &[Wait]| {
             let chain = &waited.phases[0].1.chain;
             self.sentences.waits(chain, waited.waiter, *partition, &Vec::from_iter(waits))
@@ -35,10 +55,7 @@ impl StoryWriter<'_> {
             Blocker::Rule(wait) => said(std::slice::from_ref(wait)),
             _ => self.blocker(waited, is_line_two),
         };
-        let alike = besides.chunk_by(|one, next| one.kind == next.kind);
-        let first = alike.min_by_key(|waits| !waits[0].kind.is_fault());
-        let brief = first.filter(|_| place == Place::BeforeConsequence);
-        let mut all = [rule, said(brief.unwrap_or(besides))];
+        let mut all = [rule, said(&place.room_for(&waited.block))];
         // "Broker 2 was in the ISR" means nothing before its slowness is known.
         if matches!(by, Blocker::Followers { .. }) {
             all.reverse();
@@ -289,8 +306,8 @@ impl StoryWriter<'_> {
 /// Whether a leader was replaced when its own session had expired.
 fn has_outlived_session(waited: &Waited) -> bool {
     use WaitKind::{BrokerSession, NewBrokerSession};
-    matches!(&waited.until[..], [Until::Timer(wait), Until::Elected(..)]
-        if matches!(wait.kind, BrokerSession | NewBrokerSession) && wait.peer() == waited.block.subject())
+    let [Until::Timer(wait), Until::Elected(..)] = &waited.until[..] else { return false };
+    matches!(wait.kind, BrokerSession | NewBrokerSession) && wait.peer() == waited.block.subject()
 }
 
 /// `2`, `6.7`, `0.25`

@@ -98,7 +98,7 @@ fn a_setting_of_the_verdict_can_be_changed_from_there() {
     let mut reader = Reader::at(first_preset().script(), 0);
     reader.send_without(Msg::Text(TWO_DOWN.into()), &[]);
     let View::Verdict(verdict) = reader.view(Query::Verdict) else { panic!("no verdict") };
-    assert_eq!(verdict.settings.as_deref(), Some(&["min.insync.replicas".to_owned()][..]));
+    assert_eq!(verdict.settings.as_deref().unwrap(), ["acks", "min.insync.replicas"]);
     let menu = || MenuOf::Setting("min.insync.replicas".into());
     let offered = outline(&rows(&reader.0, menu(), Vec::new()), "");
     assert!(offered[0].contains("orders"), "{offered:?}");

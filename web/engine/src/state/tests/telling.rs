@@ -138,12 +138,12 @@ fn a_receiver_goes_from_note_to_note() {
 #[test]
 fn without_notes_a_receiver_goes_through_the_steps_when_their_words_are_true() {
     let mut state = opened(LOSS, "&t=15s&charts=shared");
-    assert_eq!(go(&mut state), "Step 1 of 4, at 5–6 s | Next step");
+    assert_eq!(go(&mut state), "Step 1 of 5, at 5.1–6 s | Next step");
     assert!(
         (5_950_000..6_000_000).contains(&state.time.0),
         "after the last record, before the crash"
     );
-    assert!(go(&mut state).starts_with("Step 2 of 4"));
+    assert!(go(&mut state).starts_with("Step 2 of 5"));
 }
 
 #[test]
