@@ -146,7 +146,8 @@ fn no_result_depends_on_the_order_of_questions() {
 #[test]
 fn each_harm_that_a_client_can_see_has_its_words() {
     use highwater_explain::causes::Kind;
-    for kind in Kind::ALL.iter().filter(|kind| **kind != Kind::Unfinished) {
+    for kind in Kind::ALL.iter().filter(|kind| !matches!(kind, Kind::Unfinished | Kind::Leaderless))
+    {
         assert_ne!(highwater_words::by_kind::saw(Lang::En, kind.name(), "2"), "", "{kind:?}");
     }
 }

@@ -2570,7 +2570,7 @@ account-all-commits-lost = { $node } became the coordinator. Its replica of { $p
 # $node, $error
 account-commit-failed = A commit of { $node } failed with { $error }.
 # $node, $key, $timeout
-account-session-timed-out = The coordinator removed { $node } from the group, after { $key } ({ $timeout }) without a heartbeat.
+account-session-timed-out = The coordinator removed { $node } after { $key } ({ $timeout }) without a heartbeat.
 # $node, $timeout
 account-missed-rebalance = The coordinator removed { $node } from the group. It had not taken part in a rebalance within max.poll.interval.ms ({ $timeout }).
 account-instance-taken = Another consumer joined with the group.instance.id of { $node }, and took its place. Each member needs its own id.
@@ -7305,8 +7305,6 @@ saw-lagging =
        *[other] { $amount } records read late
     }
 # $amount
-saw-leaderless = no working leader for { $amount }
-# $amount
 saw-read-and-gone =
     { $amount ->
         [one] { $amount } record that was read no longer exists
@@ -7457,7 +7455,6 @@ row-clients = What the clients saw
 # $name, $harms
 row-client = { $name }: { $harms }.
 row-each-of = each of { $count } clients
-row-worst-of = the worst of { $count } partitions
 row-at-least = at least { $length }
 # $harm, $count
 row-in-partitions =

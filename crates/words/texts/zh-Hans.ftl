@@ -5237,7 +5237,6 @@ saw-slow = { $amount } 写入变慢
 saw-commits-stuck = { $amount } 无法提交
 saw-behind = { $amount } 条消息读取过慢
 saw-lagging = { $amount } 条消息读取过慢
-saw-leaderless = { $amount } 没有可用的 leader
 saw-read-and-gone = { $amount } 条读到过的消息已不存在
 saw-processed-and-gone = { $amount } 条处理过的消息已不存在
 
@@ -5301,7 +5300,6 @@ row-changes = 选举和 ISR 的变化
 row-clients = 客户端看到的情况
 row-client = { $name }：{ $harms }。
 row-each-of = { $count } 个客户端，每个
-row-worst-of = { $count } 个分区中最严重的一个
 row-at-least = 至少 { $length }
 row-in-partitions = { $harm }（涉及 { $count } 个分区，取最长的）
 row-why = 原因：{ $harm }

@@ -5237,7 +5237,6 @@ saw-slow = { $amount } 寫入變慢
 saw-commits-stuck = { $amount } 無法提交
 saw-behind = { $amount } 筆訊息讀取過慢
 saw-lagging = { $amount } 筆訊息讀取過慢
-saw-leaderless = { $amount } 沒有可用的 leader
 saw-read-and-gone = { $amount } 筆讀到過的訊息已不存在
 saw-processed-and-gone = { $amount } 筆處理過的訊息已不存在
 
@@ -5301,7 +5300,6 @@ row-changes = 選舉和 ISR 的變化
 row-clients = 用戶端看到的情況
 row-client = { $name }：{ $harms }。
 row-each-of = { $count } 個用戶端，每個
-row-worst-of = { $count } 個 partition 中最嚴重的一個
 row-at-least = 至少 { $length }
 row-in-partitions = { $harm }（涉及 { $count } 個 partition，取最長的）
 row-why = 原因：{ $harm }

@@ -147,12 +147,10 @@ impl<'a> Reading<'a> {
 
     /// Whether a further wait says more than that a follower was behind.
     fn has_reason_to_lag(&self, node: NodeId) -> bool {
-        self.chain.iter().any(|wait| match wait.kind {
-            WaitKind::LeaderThrottle => wait.peers.contains(&node),
-            WaitKind::FollowerThrottle | WaitKind::LogDirFailed | WaitKind::LogDirOffline => {
-                wait.node == node
-            }
-            _ => false,
+        use WaitKind::{FollowerThrottle, LeaderThrottle, LogDirFailed, LogDirOffline};
+        let mut own = self.chain.iter().filter(|wait| wait.node == node);
+        own.any(|it| {
+            matches!(it.kind, LeaderThrottle | FollowerThrottle | LogDirFailed | LogDirOffline)
         })
     }
 

@@ -10,7 +10,7 @@ use highwater_sim::waits::{Outage, Waiter};
 
 use super::waits::shared;
 use super::{Claim, Row};
-use crate::why::{Because, Reason, Stage, StageKind, Why};
+use crate::why::{Because, InTransaction, Reason, Stage, StageKind, Why};
 
 /// What a group does within this time is one occasion.
 const TOGETHER: Micros = Micros::from_secs(5);
@@ -89,10 +89,15 @@ pub(super) fn of_group(harm: &Harm, group: u16) -> Vec<Row> {
     counted(occasions.map(row).collect(), |_, _| true)
 }
 
-/// The reasons that are decisions. With stages, those tell the elections.
+/// The reasons that are decisions. With stages, those tell elections and retries.
 pub(super) fn of_decisions(reasons: &[Reason], has_stages: bool) -> Vec<Row> {
     let is_decision = |reason: &&Reason| {
-        let is_a_stage = has_stages && matches!(reason.because, Because::ElectedWithout { .. });
+        let is_a_stage = has_stages
+            && matches!(
+                reason.because,
+                Because::ElectedWithout { .. }
+                    | Because::Transaction(InTransaction::Overtaken { .. })
+            );
         reason.because.is_decision() && !is_a_stage
     };
     let row = |reason: &Reason| Some(Row::at(reason.time?, Claim::Decision(reason.clone())));

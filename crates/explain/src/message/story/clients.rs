@@ -44,16 +44,11 @@ impl StoryWriter<'_> {
                 None => {}
             }
         }
-        let of_partitions = harms.impacts.iter().filter(|it| it.kind.owner() == Owner::Partition);
-        let of_partitions = of_partitions.filter_map(|impact| {
-            let name = match impact.others {
-                0 => self.names().partition(impact.partition?).to_owned(),
-                others => self.texts().worst_of(&count(others + 1)),
-            };
-            let amount = harms.scorecards.amount(impact.kind);
-            let is_open = harms.scorecards.total(impact.kind)?.is_open;
-            let seen = Seen { kind: impact.kind, amount, is_open, partitions: None };
-            (impact.kind != Kind::Unfinished).then(|| (capital(name), vec![seen]))
+        // No client has seen this yet. A missing leader counts only as far as clients waited.
+        let diverged = harms.impacts.iter().filter(|impact| impact.kind == Kind::Diverged);
+        let diverged = diverged.filter_map(|impact| {
+            let seen = Seen { kind: impact.kind, amount: 0, is_open: false, partitions: None };
+            Some((self.names().partition(impact.partition?).to_owned(), vec![seen]))
         });
         let mut all: Vec<(String, Vec<Seen>)> = Vec::new();
         let is_one_client = alike.iter().map(|(cards, _)| cards.len()).sum::<usize>() <= 1;
@@ -65,7 +60,7 @@ impl StoryWriter<'_> {
                 many => all.push((capital(self.texts().each_of(&count(many))), seen)),
             }
         }
-        all.extend(of_partitions);
+        all.extend(diverged);
         let stated = self.diagnosis.assessment.conclusions.iter().filter_map(|it| it.kind());
         let count_of_harms = all.iter().map(|(_, seen)| seen.len()).sum::<usize>();
         // Writes that have stopped for good can have had earlier outages.
