@@ -50,7 +50,7 @@ test("an outage's story stands beside the picture, and follows the clock", async
 test("the story lists what each client saw, and folds the rows of the other harms", async ({ page, url }) => {
   await open(page, url + link(SCRIPT));
   await page.locator(by("clients-saw"), { hasText: /39 records lost; no writes for/ }).waitFor();
-  const fold = page.locator(by("fold"), { hasText: "Writes stopped" });
+  const fold = page.locator(by("fold"), { hasText: "Why: no writes" });
   const row = find.storyStep(fold, "The leader, broker 1, was down");
   assert.equal(await row.isVisible(), false);
   await find.summaryOf(fold).click();

@@ -82,13 +82,16 @@ impl Sources<'_> {
         Some(LateRecord { appended: appended.map(|(time, _)| time), ..record })
     }
 
-    /// The values where the high watermark or a consumer stopped, and the end of the piece.
+    /// The values where the high watermark stopped, where a consumer began or stopped, and the end of the piece.
     fn ends(&self, piece: &Piece, place: Option<LogPosition>, until: Time) -> Vec<u64> {
         let mut ends = vec![piece.end];
         if let Some(place) = place.filter(|_| piece.end > piece.first + 1) {
             let from = place.appended.map_or(until, |(from, _)| from);
             let passing = self.passing(place.partition);
-            let stops = passing.flat_map(|(_, rising)| rising.tops(from, until));
+            let stops = passing.flat_map(|(consumer, rising)| {
+                let start = consumer.and(rising.first_point()).map(|(_, offset)| offset);
+                rising.tops(from, until).chain(start)
+            });
             let value = |offset: i64| piece.first.checked_add_signed(offset - place.offset);
             ends.extend(stops.filter_map(value));
         }
@@ -132,6 +135,9 @@ impl Sources<'_> {
                 match consumer {
                     None => committed = passed,
                     Some(consumer) if self.leaves_out(consumer, range) => {}
+                    // It has not read what lies before its first position.
+                    Some(_) if passed.map(|span| span.1) == rising.first_point().map(|it| it.0) => {
+                    }
                     Some(consumer) => {
                         read.reserve_exact(passed.iter().len());
                         read.extend(passed.map(|span| (consumer, span)));

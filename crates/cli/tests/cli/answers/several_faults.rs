@@ -142,3 +142,21 @@ fn a_static_member_that_restarts_without_harm_keeps_its_place() {
     );
     ask("why", &script).line(2).says(&["restarted", "A static member doesn't leave"]);
 }
+
+#[test]
+fn a_consumer_has_not_read_what_lies_before_its_start() {
+    let script = "brokers 1..3\ntopic t replicas=[1,2] unclean.leader.election.enable=true
+        producer p rate=20/s\nconsumer c group.id=g
+        at 3s crash broker 2\nat 18s crash broker 1\nat 22s start broker 2\nrun 50s";
+    ask("why", script).says(&["134 processed records", "Consumer c read 134 records"]);
+}
+
+#[test]
+fn a_leader_that_is_cut_off_from_all_is_no_trouble_of_the_client() {
+    let script = on_three(
+        "producer p rate=50/s\nconsumer c group.id=g\nat 5s cut broker 1 <-> all for 15s
+        at 24s pause consumer c for 4s\nrun 45s",
+    );
+    ask("why", &script).says(&["couldn't reach the leader"]).lacks("client's trouble");
+    ask("why --all", &script.replace("50/s", "50/s acks=1")).lacks("stuck for 7.9 s");
+}

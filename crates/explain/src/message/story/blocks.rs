@@ -30,7 +30,8 @@ impl Place {
     fn room_for(self, block: &Block) -> Vec<Wait> {
         let besides = &block.besides[..];
         let mut alike = besides.chunk_by(|one, next| one.kind == next.kind);
-        let is_fault = |waits: &&[Wait]| waits[0].kind.is_fault();
+        let is_fault =
+            |waits: &&[Wait]| waits[0].kind.is_fault() || waits[0].kind == WaitKind::Registration;
         let said = match self {
             Place::Row => vec![besides],
             // An open transaction's own sentence leaves less room.
@@ -153,8 +154,15 @@ impl StoryWriter<'_> {
         let Block { by, partition: id, besides } = &waited.block;
         let seen = waited.phases[0].1.seen;
         let is_abrupt = |broker: &NodeId| self.why.stopped_uncontrolled(*broker, seen);
+        let is_heard = |broker| {
+            let is_cut =
+                |it| self.why.faults().between(broker, it, (seen, seen + Micros(1))).is_some();
+            !self.run().schedule().controller_ids().iter().copied().any(is_cut)
+        };
         let general = match by {
-            Blocker::LeaderCutOff { .. } if besides.is_empty() => t.stays_leader,
+            Blocker::LeaderCutOff { leader, .. } if besides.is_empty() && is_heard(*leader) => {
+                t.stays_leader
+            }
             Blocker::LeaderOut { leader, .. } if is_abrupt(leader) => t.no_handover,
             Blocker::FollowersOut { followers, .. } if is_abrupt(&followers[0]) => t.no_handover,
             Blocker::OnlyReplica { .. } if self.has_default_replicas(*id) => t.one_by_default,

@@ -230,7 +230,9 @@ impl GroupReader<'_> {
             let failed = hindrances.iter().find_map(|(member, (lost, back))| {
                 let from = ahead.max(*lost);
                 let counts = from <= *back && from < until && owner_at(read, from) == Some(*member);
-                counts.then_some((*member, from))
+                // The last commit can have ended it.
+                let is_over = *lost < since && *back <= since + DELAY;
+                (counts && !is_over).then_some((*member, from))
             });
             let first_failure = failed.map_or(until, |(_, from)| from);
             let (member, from) = self.overdue(read, since, (ahead, first_failure)).or(failed)?;
