@@ -89,7 +89,9 @@ impl Sources<'_> {
             let from = place.appended.map_or(until, |(from, _)| from);
             let passing = self.passing(place.partition);
             let stops = passing.flat_map(|(consumer, rising)| {
-                let start = consumer.and(rising.first_point()).map(|(_, offset)| offset);
+                let start = consumer.zip(rising.first_point());
+                let start = start.filter(|(consumer, (time, _))| self.has_jumped(*consumer, *time));
+                let start = start.map(|(_, (_, offset))| offset);
                 rising.tops(from, until).chain(start)
             });
             let value = |offset: i64| piece.first.checked_add_signed(offset - place.offset);
@@ -99,6 +101,12 @@ impl Sources<'_> {
         order::sort(&mut ends);
         ends.dedup();
         ends
+    }
+
+    /// Whether a consumer's position moved at an instant without its reading a record.
+    fn has_jumped(&self, consumer: u16, time: Time) -> bool {
+        let read = &self.history.consumers[usize::from(consumer)].read;
+        read.at(time) == read.at(Time(time.0.saturating_sub(1)))
     }
 
     /// What advances over a partition's records: the high watermark, and consumers by their index.
@@ -135,9 +143,7 @@ impl Sources<'_> {
                 match consumer {
                     None => committed = passed,
                     Some(consumer) if self.leaves_out(consumer, range) => {}
-                    // It has not read what lies before its first position.
-                    Some(_) if passed.map(|span| span.1) == rising.first_point().map(|it| it.0) => {
-                    }
+                    Some(consumer) if passed.is_some_and(|it| self.has_jumped(consumer, it.1)) => {}
                     Some(consumer) => {
                         read.reserve_exact(passed.iter().len());
                         read.extend(passed.map(|span| (consumer, span)));

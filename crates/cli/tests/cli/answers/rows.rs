@@ -15,7 +15,6 @@ The leader, broker 1, was down, and no other was elected before its session expi
   2  25–33.8 s  The leader, broker 1, was down.
                 Until its session expired (broker.session.timeout.ms, 9 s). Broker 3 was \
 elected, and the ISR became [3].
-
      Shorter waits: 643 ms.
 
 At the end, broker 1 is down, and the ISR is [2, 3].

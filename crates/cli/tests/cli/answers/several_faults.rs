@@ -24,10 +24,12 @@ fn a_replica_on_a_failed_disk_is_not_catching_up() {
 
 #[test]
 fn a_commit_is_stuck_from_when_it_was_due() {
-    let script = "brokers 1..3\ntopic t replicas=[2,3]\ntopic u replicas=[2,3]
-
-        topic __consumer_offsets replicas=[2,3,1]\nproducer p topic=t rate=10/s
-        consumer c topic=t group.id=g\nproducer o topic=u input=c transactional.id=o
+    let script = "brokers 1..3\ntopic raw partitions=2 replication.factor=3 min.insync.replicas=2
+        topic enriched partitions=2 replication.factor=3 min.insync.replicas=2
+        producer source topic=raw rate=30/s
+        consumer worker topic=raw group.id=enrich auto.offset.reset=earliest commit=transaction
+        consumer worker isolation.level=read_committed
+        producer out topic=enriched input=worker transactional.id=enrich-1
         at 20s crash broker 1 for 20s\nrun 50s";
     ask("why", script).lacks("couldn't commit for 2").says(&["couldn't commit for 8"]);
 }
@@ -90,7 +92,7 @@ fn acknowledgements_name_the_isr_of_their_time_and_the_power_loss_has_a_row() {
         topic t replicas=[1,2,3] min.insync.replicas=2\nproducer p rate=10/s
         at 10s stop broker 3 until 55s\nat 20s crash broker 2 until 60s
         at 35s power-loss broker 1 until 48s\nrun 80s";
-    ask("why", script).says(&["0–10 s", "(acks=all)", "10–20 s", "ISR [1, 2]", "lost power"]);
+    ask("why", script).says(&["0–10 s", "(acks=all)", "10.1–19.9 s", "ISR [1, 2]", "lost power"]);
 }
 
 #[test]

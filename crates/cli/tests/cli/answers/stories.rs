@@ -61,7 +61,7 @@ fn a_controller_that_returns_gives_a_new_session() {
         run 45s",
     );
     ask("why --all", script).says(&[
-        "without the controller",
+        "Without the controller",
         "was started",
         "a whole new session",
         "broker.session.timeout.ms (9 s) ran out",
