@@ -36,7 +36,7 @@ test("a sandbox ticks a task off, with its reason and a link to that run", async
   await sandbox.getByText("Crash the leader.", { exact: true }).waitFor();
   await find.named(sandbox, "Crash: broker 1").press("Enter");
   const done = sandbox.locator("li.done");
-  await done.getByText("broker 2 was the next eligible replica").waitFor();
+  await done.getByText("broker 2, the first eligible replica").waitFor();
   assert.deepEqual([await done.count(), await sandbox.locator("li").count()], [1, 2]);
   assert.ok(await find.named(sandbox, "Start: broker 1").evaluate((button) => button.matches(":focus")));
   assert.match(await find.link(done, "Open that run").getAttribute("href"), /#d1:.*&t=/);

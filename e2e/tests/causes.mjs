@@ -39,7 +39,7 @@ test("the editor marks each fault, and the steps to a loss lead to their instant
 test("an outage's story stands beside the picture, and follows the clock", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url + link("topic t replicas=[1,2,3]\nproducer p rate=5/s\nat 5s power-loss broker 1\nrun 45s\n"));
-  await page.locator(by("reason"), { hasText: "request.timeout.ms (30 s)" }).waitFor();
+  await page.locator(by("reason"), { hasText: "closes no connections" }).waitFor();
   for (const [hasText, drawn] of [["was without power", /session/], ["closes no connections", /waits/]]) {
     await find.storyStep(page.locator(by("story")), hasText).click();
     await page.locator(`${by("story")} [aria-current]`, { hasText }).waitFor();
@@ -55,7 +55,7 @@ test("the story lists what each client saw, and folds the rows of the other harm
   assert.equal(await row.isVisible(), false);
   await find.summaryOf(fold).click();
   await row.click();
-  await fold.locator("[aria-current]", { hasText: "The leader, broker 1, was down" }).waitFor();
+  await page.waitForSelector(`${by("time")}[data-time-us^="15"]`);
 });
 
 test("after a normal failover the verdict says to change nothing", async ({ page, url }) => {

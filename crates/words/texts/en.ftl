@@ -264,7 +264,7 @@ page-revert = Change back
 page-keep-setting = Keep { $setting }
 page-keep-change = Keep the change
 page-what-changed = What changed
-page-every-step = Every step and its cause
+page-every-step = Evidence
 page-related-examples = Related examples
 page-why-ask = Why?
 page-why-late = Why were records late?
@@ -7450,7 +7450,7 @@ row-more-parts =
        *[other] This harm has { $count } more parts.
     }
 row-events = Elections, changes of the ISR and other events
-row-changes = Elections and changes of the ISR
+row-changes = Elections and ISR
 row-clients = What the clients saw
 # $name, $harms
 row-client = { $name }: { $harms }.

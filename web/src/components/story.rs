@@ -55,7 +55,7 @@ fn narration(ui: &Ui, own: &Narration, remarks: Html) -> Html {
             if !own.suggestions.is_empty() { <h2>{ x.or_try }</h2> }
             { for own.suggestions.iter().map(suggestion) }
             if !own.clients.is_empty() {
-                <h2>{ highwater_words::row(ui.lang).clients }</h2>
+                if own.clients.len() > 1 { <h2>{ highwater_words::row(ui.lang).clients }</h2> }
                 <dl class="clients" data-testid="clients-saw">
                     { for own.clients.iter().map(client) }
                 </dl>

@@ -8,7 +8,6 @@ use highwater_scenario::{Names, Plan, compile, edit, parse, text};
 use highwater_sim::schedule::TimedAction;
 use highwater_sim::{Action, ActionKind, Schedule};
 use highwater_words::{AdviceTexts, Lang, count, texts};
-use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Burden, Tier};
 use crate::figures::short_instant;
@@ -73,19 +72,24 @@ fn spelled_out<'a>(
     new: impl Fn(usize) -> Option<&'a TimedAction>,
 ) -> String {
     let all = || plan.action_lines.iter().copied().enumerate();
-    let chosen = all().filter(|(index, _)| is_chosen(*index));
-    let mut lines = BTreeMap::from_iter(chosen.map(|(_, line)| (line, String::new())));
+    // The new text of each line, by its number.
+    let mut lines: Vec<Option<String>> = vec![None; text::lines(script).count() + 1];
+    for (_, line) in all().filter(|(index, _)| is_chosen(*index)) {
+        if let Some(words) = lines.get_mut(line as usize) {
+            *words = Some(String::new());
+        }
+    }
     let names = Names::new(&plan.schedule);
     for (index, line) in all() {
-        if let (Some(words), Some(timed)) = (lines.get_mut(&line), new(index)) {
+        if let (Some(Some(words)), Some(timed)) = (lines.get_mut(line as usize), new(index)) {
             let at = Duration::from_micros(timed.at.0);
             *words += &format!("at {at} {}\n", names.action(&timed.action));
         }
     }
-    let new_line = |(number, line): (u32, text::Line)| {
-        lines.remove(&number).unwrap_or_else(|| [line.text, line.end].concat())
+    let new_line = |(new, line): (Option<String>, text::Line)| {
+        new.unwrap_or_else(|| [line.text, line.end].concat())
     };
-    (1..).zip(text::lines(script)).map(new_line).collect()
+    lines.into_iter().skip(1).zip(text::lines(script)).map(new_line).collect()
 }
 
 /// The script with the brokers that had its roles in a run.
@@ -113,7 +117,7 @@ pub(super) fn lengthened(script: &str, end: Time) -> String {
 fn without_links(script: &str) -> String {
     let parsed = parse(script).0;
     let links = parsed.statements().filter(|(_, own)| matches!(own, Statement::Link { .. }));
-    let starts = BTreeSet::from_iter(links.map(|(line, _)| line.span.start as usize));
+    let starts = Vec::from_iter(links.map(|(line, _)| line.span.start as usize));
     let kept = text::lines(script).filter(|line| !starts.contains(&line.start));
     kept.flat_map(|line| [line.text, line.end]).collect()
 }

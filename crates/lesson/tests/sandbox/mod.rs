@@ -46,10 +46,10 @@ fn done(sandbox: &Sandbox) -> Vec<usize> {
 /// Each hint, and other ways. The last task of each row is the one whose reason is given.
 const WAYS: [(&str, &[usize], &str); 9] = [
     ("Crash 3, 15s", &[1], "last heard from broker 3 at 2.746 s"),
-    ("Stop 3, 6s", &[1], "Broker 3 began to shut down"),
-    ("Crash 3, Crash 2, 18s", &[2], "in sync, fewer than min.insync.replicas (2)."),
-    ("min=3, Stop 3, 8s", &[2], "needs all of them for min.insync.replicas (3)"),
-    ("Crash 1, 15s", &[1, 3], "broker 2 was the next eligible replica"),
+    ("Stop 3, 6s", &[1], "Broker 3 asked for a controlled shutdown"),
+    ("Crash 3, Crash 2, 18s", &[2], "was [1], but acks=all needed 2 in-sync replicas"),
+    ("min=3, Stop 3, 8s", &[2], "was [1, 2], but acks=all needed 3"),
+    ("Crash 1, 15s", &[1, 3], "Elected: broker 2, the first eligible replica"),
     ("acks=1, 2s, Cut off 1, 3s, Crash 1, 25s", &[1, 4], "acks=1"),
     (
         "min=1, unclean=true, Crash 2, Crash 3, 14s, Crash 1, 2s, Start 2, 20s",
@@ -61,7 +61,7 @@ const WAYS: [(&str, &[usize], &str); 9] = [
         &[4, 5],
         "lost power before flushing",
     ),
-    ("acks=1, Crash 2, Crash 3, 20s", &[1], "so the session of broker"),
+    ("acks=1, Crash 2, Crash 3, 20s", &[1], "after 9 s without a heartbeat"),
 ];
 
 #[test]
@@ -71,9 +71,7 @@ fn each_task_of_the_article_can_be_done_and_has_its_reason() {
         play(&mut sandbox, steps);
         assert_eq!(done(&sandbox), tasks, "{steps}");
         let proof = sandbox.tasks[tasks[tasks.len() - 1] - 1].proof.as_ref().unwrap();
-        if !proof.reason.contains(reason) {
-            eprintln!("SOFT {steps}: {}", proof.reason);
-        }
+        assert!(proof.reason.contains(reason), "{steps}: {}", proof.reason);
     }
 }
 

@@ -27,8 +27,8 @@ fn a_commit_is_stuck_from_when_it_was_due() {
     let script = "brokers 1..3\ntopic raw partitions=2 replication.factor=3 min.insync.replicas=2
         topic enriched partitions=2 replication.factor=3 min.insync.replicas=2
         producer source topic=raw rate=30/s
-        consumer worker topic=raw group.id=enrich auto.offset.reset=earliest commit=transaction
-        consumer worker isolation.level=read_committed
+        consumer worker topic=raw group.id=enrich auto.offset.reset=earliest commit=transaction \
+        isolation.level=read_committed
         producer out topic=enriched input=worker transactional.id=enrich-1
         at 20s crash broker 1 for 20s\nrun 50s";
     ask("why", script).lacks("couldn't commit for 2").says(&["couldn't commit for 8"]);

@@ -1,7 +1,5 @@
 //! The remedies that cure a fault or end it sooner. They follow from the faults as they happened.
 
-use std::collections::BTreeSet;
-
 use highwater_protocol::order::{self, each_once};
 use highwater_protocol::{Micros, Time};
 use highwater_scenario::Names;
@@ -84,11 +82,12 @@ impl Remedies<'_> {
 
     /// The actions that begin these faults, and those that end only them.
     pub(super) fn actions_of(&self, faults: &[Fault]) -> Vec<u32> {
-        let begins = BTreeSet::from_iter(faults.iter().map(|fault| fault.action));
-        let others = self.why.faults().all.iter().filter(|it| !begins.contains(&it.action));
-        let needed = BTreeSet::from_iter(others.filter_map(|fault| self.repair_of(fault)));
+        let begins = order::distinct(faults.iter().map(|fault| fault.action));
+        let others =
+            self.why.faults().all.iter().filter(|it| begins.binary_search(&it.action).is_err());
+        let needed = order::distinct(others.filter_map(|fault| self.repair_of(fault)));
         let ends = faults.iter().filter_map(|fault| self.repair_of(fault));
-        order::distinct(ends.filter(|end| !needed.contains(end)).chain(begins))
+        order::distinct(ends.filter(|end| needed.binary_search(end).is_err()).chain(begins))
     }
 
     /// The index of the first action that undoes a fault.
@@ -121,9 +120,11 @@ impl Remedies<'_> {
 fn with_related(first: &[Fault], all: &[Fault]) -> Vec<Fault> {
     let mut related = Vec::from_iter(all.iter().copied().filter(|it| first.contains(it)));
     loop {
-        let kinds = BTreeSet::from_iter(related.iter().map(|fault| fault.kind));
-        let times: BTreeSet<Time> = related.iter().map(|fault| fault.time).collect();
-        let more = all.iter().filter(|it| kinds.contains(&it.kind) || times.contains(&it.time));
+        let kinds = order::distinct(related.iter().map(|fault| fault.kind));
+        let times = order::distinct(related.iter().map(|fault| fault.time));
+        let more = all
+            .iter()
+            .filter(|it| kinds.contains(&it.kind) || times.binary_search(&it.time).is_ok());
         let more = Vec::from_iter(more.copied());
         if more.len() == related.len() {
             return more;

@@ -325,6 +325,8 @@ fn per_second(each: Micros) -> String {
         ..=1_000_000 => 1,
         _ => each.0.ilog10() as usize - 4,
     };
-    let text = format!("{:.digits$}", 1e6 / each.0 as f64);
+    let scale = 10_u64.pow(digits as u32);
+    let rate = (1_000_000 * scale + each.0 / 2) / each.0;
+    let text = format!("{}.{:0digits$}", rate / scale, rate % scale);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }

@@ -1,7 +1,5 @@
 //! The answer in full, for `why --all` and the page's "Why": the same rows, each with its evidence.
 
-use std::collections::BTreeSet;
-
 use highwater_protocol::Micros;
 use highwater_protocol::order::each_once;
 use highwater_sim::ledger::harms::{Kind, Owner};
@@ -118,9 +116,14 @@ impl StoryWriter<'_> {
 
     /// Several partitions can have the same evidence.
     fn without_repeats(&self, mut reasons: Vec<Reason>) -> Vec<Reason> {
-        let mut said = BTreeSet::new();
+        let mut said = Vec::new();
         let second = |reason: &Reason| reason.time.map(|time| time.0 / Micros::from_secs(1).0);
-        reasons.retain(|reason| said.insert((second(reason), self.sentences.because(reason))));
+        reasons.retain(|reason| {
+            let own = (second(reason), self.sentences.because(reason));
+            let is_new = !said.contains(&own);
+            said.push(own);
+            is_new
+        });
         reasons
     }
 }
