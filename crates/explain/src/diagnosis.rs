@@ -197,7 +197,7 @@ pub(crate) fn leading_wait<'a>(
     let then = rows.iter().filter(|row| records.is_none_or(|records| row.meets(records)));
     let longest = longest_wait(then)?;
     let waited = longest.waited().filter(|waited| waited.block.is_known())?;
-    let Some(first) = causes.first() else { return Some(waited).filter(|_| kind.is_wait()) };
+    let Some(first) = causes.first() else { return kind.is_wait().then_some(waited) };
     let stage = first.stage.as_ref().map(|stage| stage.kind);
     let is_reason = match kind {
         _ if first.bug.is_some() => false,

@@ -7450,7 +7450,7 @@ row-more-parts =
        *[other] This harm has { $count } more parts.
     }
 row-events = Elections, changes of the ISR and other events
-row-changes = Elections and ISR
+row-changes = ISR history
 row-clients = What the clients saw
 # $name, $harms
 row-client = { $name }: { $harms }.

@@ -82,7 +82,8 @@ impl Sources<'_> {
         Some(LateRecord { appended: appended.map(|(time, _)| time), ..record })
     }
 
-    /// The values where the high watermark stopped, where a consumer began or stopped, and the end of the piece.
+    /// The values where the high watermark stopped, where a consumer began or stopped, and the
+    /// end of the piece.
     fn ends(&self, piece: &Piece, place: Option<LogPosition>, until: Time) -> Vec<u64> {
         let mut ends = vec![piece.end];
         if let Some(place) = place.filter(|_| piece.end > piece.first + 1) {

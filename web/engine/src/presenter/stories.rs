@@ -42,7 +42,7 @@ impl Snapshot<'_> {
     fn folds(&self) -> Option<Vec<(String, Steps)>> {
         let (t, story) = (highwater_words::row(self.lang), self.done.answer(self.lang)?);
         let sentences = self.done.sentences(self.lang);
-        let changes = story.kind.map(|_| self.done.diagnosed()).flatten();
+        let changes = story.kind.and_then(|_| self.done.diagnosed());
         let changes = changes.map(|it| StoryWriter::new(it, &sentences).changes());
         let fold = |heading: String, table: &Table, note: Option<String>| {
             let notes = table.rest.clone().into_iter().chain(note).collect();

@@ -1,7 +1,7 @@
 //! The remedies that cure a fault or end it sooner. They follow from the faults as they happened.
 
+use highwater_protocol::Micros;
 use highwater_protocol::order::{self, each_once};
-use highwater_protocol::{Micros, Time};
 use highwater_scenario::Names;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::schedule::Endpoint;

@@ -322,7 +322,7 @@ fn has_outlived_session(waited: &Waited) -> bool {
 fn per_second(each: Micros) -> String {
     let digits = match each.0 {
         ..=100_000 => return count((1_000_000 + each.0 / 2) / each.0.max(1)),
-        ..=1_000_000 => 1,
+        100_001..=1_000_000 => 1,
         _ => each.0.ilog10() as usize - 4,
     };
     let scale = 10_u64.pow(digits as u32);
