@@ -13,14 +13,14 @@ run 60s
 
 test("a term gives its sentence and a link to a pointer and to keys", async ({ page, url }) => {
   await open(page, url + link(PHASES));
-  await use(page, ui.term("in sync")).hover();
+  await use(page, ui.term("ISR")).hover();
   assert.match(await page.textContent(by("meaning")), /^The ISR, or in-sync replicas/);
   assert.match(await page.getAttribute(ui.termLink, "href"), /#the-isr$/);
   await use(page, ui.termInCharts).hover();
   await page.waitForSelector(`${by("charts")} ${by("meaning")}`);
   await page.mouse.move(0, 0);
   await page.waitForSelector(by("meaning"), { state: "detached" });
-  await use(page, ui.term("replica")).press("Enter");
+  await use(page, ui.term("replicas")).press("Enter");
   await uncovered(page, by("meaning"));
   await page.keyboard.press("Escape");
   await page.waitForSelector(by("meaning"), { state: "detached" });

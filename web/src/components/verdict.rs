@@ -95,8 +95,8 @@ pub(crate) fn remarks(ui: &Ui, verdict: &VerdictView) -> Html {
             if let Some([remark, words, lines]) = &verdict.luck {
                 <p class="remarks" data-testid="luck">
                     { prose(remark) }{ " " }
-                    <button class="link" onclick={once(ui, Msg::TryUnlucky)} title={lines.clone()}
-                        data-testid="try-unlucky">{ words }</button>
+                    <button class="link" onclick={once(ui, Msg::TryUnlucky)}
+                        title={format!("`{lines}`")} data-testid="try-unlucky">{ words }</button>
                 </p>
             }
         </>
