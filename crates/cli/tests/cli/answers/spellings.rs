@@ -140,7 +140,7 @@ fn the_same_faults_get_the_same_advice() {
 #[test]
 fn the_same_faults_get_the_same_answer() {
     // This note is about the lines themselves.
-    let is_of_run = |line: &&str| !line.starts_with("Either was enough");
+    let is_of_run = |line: &&str| *line != "\n" && !line.starts_with("Either was enough");
     assert_same(|script| {
         let answer = ask("why", script).0 + &ask("advise", script).0;
         answer.split_inclusive('\n').filter(is_of_run).collect()

@@ -100,7 +100,8 @@ impl Remedies<'_> {
     /// Starts a process soon after it went down.
     fn sooner(&self, fault: &Fault) -> Option<Edit> {
         let schedule = self.schedule();
-        let is_down = fault.kind.stops_process() && !matches!(fault.kind, FaultKind::Paused(_));
+        let is_down = fault.kind.stops_process()
+            && !matches!(fault.kind, FaultKind::Paused(_) | FaultKind::Restarted(_));
         let node = fault.kind.node().filter(|_| is_down)?;
         let producer = self.why.run().producer_index(node).map(|index| &schedule.producers[index]);
         let (at, conduct) = if producer.is_some_and(|it| it.config.transactional_id.is_some()) {

@@ -138,7 +138,9 @@ impl Remedies<'_> {
         let later = own.clone().filter_map(|index| Some(self.moved(index, at(index) + delay?)));
         // The other steps of a rolling restart stay at the times that they had.
         let mut others = self.restarts();
-        others.retain(|(it, _)| *it != stop && matches!(it.kind, FaultKind::Restarted(_)));
+        let is_step =
+            |it: &Fault| matches!(actions[it.action as usize].action, Action::Restart { .. });
+        others.retain(|(it, _)| *it != stop && is_step(it));
         let kept = others.iter().map(|(other, _)| self.moved(other.action, other.time));
         let with = later.chain(kept).collect();
         let without = own.chain(others.iter().map(|(other, _)| other.action)).collect();
