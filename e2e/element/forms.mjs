@@ -127,7 +127,7 @@ test("a plain block rests at its loss, with a short answer and both charts, in t
   allow();
   await told(figure);
   assert.equal((await figure.boundingBox()).height, height);
-  assert.equal((await figure.locator("#verdict").innerText()).split("\n").length, 2);
+  assert.equal((await figure.locator("#verdict").innerText()).split("\n").length, 3);
   for (const part of ["#stage", "#chart"]) await figure.locator(`${part} text`, { hasText: "99 lost" }).waitFor();
   assert.equal(await figure.locator("[data-chart=isr], [data-chart=offsets]").count(), 2);
   assert.match(await figure.locator("#chart > b").innerText(), /13\.6 s/);

@@ -55,7 +55,7 @@ test("without notes, the play button goes through the story's steps, in the page
   await show(page, site, LOSS, 'lang="zh-Hans"');
   assert.ok(await page.locator("#tour").isHidden());
   await page.locator("#controls button").click();
-  await stop(page, "第 1 步（共 4 步）");
+  await stop(page, "第 1 步（共 5 步）");
   await page.getByRole("button", { name: "下一步" }).click();
   await stop(page, "第 2 步");
 });
