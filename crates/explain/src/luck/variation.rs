@@ -66,14 +66,19 @@ impl Variation {
     pub(super) fn edit(self, analysis: &Analysis) -> Option<(String, Vec<(u32, String)>)> {
         let (old, actions) = (&analysis.script, &analysis.run.schedule().actions);
         let (mut new, mut replacements) = (old.clone(), Vec::new());
+        let mut by_line = Vec::from_iter(analysis.plan.action_lines.iter().zip(actions));
+        order::sort_by_key(&mut by_line, |(number, _)| **number);
+        let mut shifted = 0;
         for (line, statement) in parse(old).0.statements() {
             let Statement::At { time, action, .. } = statement else { continue };
-            let own = actions.iter().zip(&analysis.plan.action_lines);
-            let own = own.filter(|(_, number)| **number == line.number);
-            let own = Vec::from_iter(own.map(|(timed, _)| &timed.action));
+            let later = &by_line[by_line.partition_point(|(number, _)| **number < line.number)..];
+            let own = later.iter().take_while(|(number, _)| **number == line.number);
+            let own = Vec::from_iter(own.map(|(_, timed)| &timed.action));
             match self {
                 _ if !own.iter().any(|action| is_moved(action)) => {}
+                Variation::Shift(_) if shifted == LINES_MAX => return None,
                 Variation::Shift(shift) => {
+                    shifted += 1;
                     let time = Time(time.value.micros.checked_add_signed(shift)?);
                     new = edit::set_time(&new, line.number, time);
                 }
