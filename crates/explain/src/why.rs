@@ -46,12 +46,13 @@ pub use reference::Reference;
 pub use subject::{Detail, Harmed, Numbered, Subject, What};
 pub use transactions::InTransaction;
 
+pub(crate) use crate::bug::Bug;
 pub(crate) use crate::faults::Faults;
 pub(crate) use crate::settings::ConfigChanges;
 pub use lives::{Stage, StageKind};
 pub(crate) use look::Change;
 pub(crate) use loss::both;
-pub(crate) use {crate::bug::Bug, phases::ToldPhase};
+pub use phases::ToldPhase;
 
 use crate::Assessment;
 use crate::causes::Causes;

@@ -23,7 +23,7 @@ pub fn note(lang: Lang, kind: &str, values: Values<'_>) -> Wordings {
 }
 
 /// A stage in the life of records.
-pub fn stage(lang: Lang, kind: &str, values: Values<'_>) -> String {
+pub fn stage(lang: Lang, kind: &str, values: [&str; 4]) -> String {
     fill(crate::life(lang).template(kind).unwrap_or_default(), &values)
 }
 

@@ -6132,260 +6132,208 @@ awaited-isr-write = waits for ZooKeeper
 
 ## The life of records: a sentence for each stage
 
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-acked-alone =
     { $count ->
         [one] { $who } accepted { $count } record without waiting for followers ({ $detail }).
        *[other] { $who } accepted { $count } records without waiting for followers ({ $detail }).
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-acked-by-only-replica =
     { $count ->
         [one] { $who }, the only replica, acknowledged { $count } record.
        *[other] { $who }, the only replica, acknowledged { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-acked-by-isr =
     { $count ->
         [one] { $who } acknowledged { $count } record ({ $detail }).
        *[other] { $who } acknowledged { $count } records ({ $detail }).
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-acked-by-fewer =
     { $count ->
         [one] { $who } acknowledged { $count } record with the ISR { $whom } ({ $detail }).
        *[other] { $who } acknowledged { $count } records with the ISR { $whom } ({ $detail }).
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-acked-unaware =
     { $count ->
         [one] { $who }, no longer the leader, accepted { $count } record.
        *[other] { $who }, no longer the leader, accepted { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-unasked =
     { $count ->
         [one] { $who } wrote { $count } record that needed no response ({ $detail }).
        *[other] { $who } wrote { $count } records that needed no response ({ $detail }).
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-never-written =
     { $count ->
         [one] { $who } sent { $count } record that no leader wrote.
        *[other] { $who } sent { $count } records that no leader wrote.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-written =
     { $count ->
         [one] { $who } wrote { $count } record of { $whom }.
        *[other] { $who } wrote { $count } records of { $whom }.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-first-written =
     { $count ->
         [one] { $who } wrote { $count } record of { $whom }.
        *[other] { $who } wrote { $count } records of { $whom }.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-written-again =
     { $count ->
         [one] { $who } wrote { $count } duplicate record for { $whom }.
        *[other] { $who } wrote { $count } duplicate records for { $whom }.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-written-late =
     { $count ->
         [one] { $who } wrote { $count } record after later ones.
        *[other] { $who } wrote { $count } records after later ones.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-expired =
     { $count ->
         [one] { $who } gave up on { $count } record after { $detail }.
        *[other] { $who } gave up on { $count } records after { $detail }.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-blocked =
     { $count ->
         [one] In { $who }, `send` failed for { $count } record after { $detail }, because buffer.memory was full.
        *[other] In { $who }, `send` failed for { $count } records after { $detail }, because buffer.memory was full.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-out-of-retries =
     { $count ->
         [one] { $who } gave up on { $count } record after { $whom } ({ $detail }).
        *[other] { $who } gave up on { $count } records after { $whom } ({ $detail }).
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-refused =
     { $count ->
         [one] { $count } record of { $who } failed with { $whom }, which the producer didn't retry.
        *[other] { $count } records of { $who } failed with { $whom }, which the producer didn't retry.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-died =
     { $count ->
         [one] { $who } ended with { $count } record still unanswered.
        *[other] { $who } ended with { $count } records still unanswered.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-sent =
     { $count ->
         [one] The application gave { $who } { $count } record.
        *[other] The application gave { $who } { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-unanswered = { $who } had no response within { $detail }, and tried again.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-retried = { $who } got { $whom }, and tried again.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-too-large = They were too large for { $who }, with { $detail }.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-read =
     { $count ->
         [one] { $who } read { $count } record.
        *[other] { $who } read { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-truncated =
     { $count ->
         [one] { $who } truncated { $count } record.
        *[other] { $who } truncated { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-unflushed =
     { $count ->
         [one] { $who } lost power before flushing { $count } record.
        *[other] { $who } lost power before flushing { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-disk-lost =
     { $count ->
         [one] { $who } lost { $count } record with the log.
        *[other] { $who } lost { $count } records with the log.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-stranded =
     { $count ->
         [one] { $who } still had { $count } record, but only the leader's log counts.
        *[other] { $who } still had { $count } records, but only the leader's log counts.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-in-log =
     { $count ->
         [one] { $count } record is in the log all the same.
        *[other] { $count } records are in the log all the same.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-not-in-log =
     { $count ->
         [one] { $count } record is not in the log.
        *[other] { $count } records are not in the log.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-committed =
     { $count ->
         [one] { $who } committed the transaction with { $count } record.
        *[other] { $who } committed the transaction with { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-aborted =
     { $count ->
         [one] { $who } aborted the transaction with { $count } record.
        *[other] { $who } aborted the transaction with { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
-life-session-expired = The session of { $who } expired after { $detail }.
-# $who, $whom, $partition, $detail, $count
-life-lagged = { $who } had lagged for more than { $detail }.
-# $who, $whom, $partition, $detail, $count
-life-elected = { $who } became leader of { $partition }.
-# $who, $whom, $partition, $detail, $count
-life-elected-unclean = { $who } became leader of { $partition } in an unclean election.
-# $who, $whom, $partition, $detail, $count
-life-leaderless = { $partition } was left without a leader.
-# $who, $whom, $partition, $detail, $count
-life-isr = The ISR of { $partition } became { $whom }.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-lacked =
     { $count ->
         [one] { $who } became leader without { $count } record.
        *[other] { $who } became leader without { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
-life-controller = { $who } took over as the active controller.
-# $who, $whom, $partition, $detail, $count
-life-member-removed = The coordinator removed { $who } from the group.
-# $who, $whom, $partition, $detail, $count
-life-assigned = { $who } was given { $partition }.
-# $who, $whom, $partition, $detail, $count
-life-timed-out = The coordinator aborted the transaction.
-# $who, $whom, $partition, $detail, $count
-life-taken-over = A new producer took the transactional id over, which aborted the transaction.
-# $who, $whom, $partition, $detail, $count
-life-elected-last-known = { $who }, the last known leader, became leader of { $partition } again.
-# $who, $whom, $partition, $detail, $count
-life-running = Then { $who } was up again.
-# $who, $whom, $partition, $detail, $count
-life-marked = The transaction's marker let readers go on.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-copied =
     { $count ->
         [one] { $who } copied { $count } record.
        *[other] { $who } copied { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-acked =
     { $count ->
         [one] { $who } acknowledged { $count } record.
        *[other] { $who } acknowledged { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-joined = { $who } had joined the group, which began a rebalance.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-left = { $who } had left the group, which began a rebalance.
-# $who, $whom, $partition, $detail, $count
-life-revoked = { $who } had given { $partition } up.
-# $who, $whom, $partition, $detail, $count
-life-only-replica = { $partition } has only one replica.
-# $who, $whom, $partition, $detail, $count
-life-ineligible = { $who } had not shut down cleanly, and so was no longer eligible.
-# $who, $whom, $partition, $detail, $count
-life-elected-last = { $who } had stayed in the ISR as its last member, and so became leader of { $partition }.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-expelled = The coordinator had removed { $who } after { $detail } without a heartbeat.
-# $who, $whom, $partition, $detail, $count
-life-stayed-leader = { $who } stayed leader, since a client's trouble starts no election.
-# $who, $whom, $partition, $detail, $count
-life-confirmed = The controller confirmed the leader's proposal.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-cancelled =
     { $count ->
         [one] The coordinator aborted { $count } record.
        *[other] The coordinator aborted { $count } records.
     }
-# $who, $whom, $partition, $detail, $count
-life-fetched = Then { $whom } had fetched the records, and the high watermark moved.
-# $who, $whom, $partition, $detail, $count
-life-heard = Then the change reached { $who }.
-# $who, $whom, $partition, $detail, $count
-life-registered = The new process of { $who } could register.
-# $who, $whom, $partition, $detail, $count
-life-uncontrolled = { $who } had stopped without handing anything over (controlled.shutdown.enable=false).
-# $who, $whom, $partition, $detail, $count
-life-ended = Then the process of { $who } ended.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-loaded = On loading the group, { $who } had given each member a whole new session.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-unreplicated = The leader could not commit the records within { $detail }. So { $who } got REQUEST_TIMED_OUT, and tried again.
-# $who, $whom, $partition, $detail, $count
+# $who, $whom, $detail, $count
 life-unknown-topic =
     { $count ->
         [one] In { $who }, `send` failed for { $count } record after { $detail }, because it had no metadata for the topic.
        *[other] In { $who }, `send` failed for { $count } records after { $detail }, because it had no metadata for the topic.
     }
-# $who, $whom, $partition, $detail, $count
-life-marked-aborted = The transaction was aborted, and its marker let readers go on.
 
 ## Stories of harms
 
@@ -6404,29 +6352,16 @@ story-ran-out = Counted from { $since }, { $setting } ran out at { $time }.
 # $setting, $since, $end, $time
 story-checked = Counted from { $since }, { $setting } ran out at { $end }, and the next check was at { $time }.
 story-pause-ended = Such pauses are based on { $setting }.
-story-open = That was still so when the run ended.
 # $setting, $time
 story-open-before = The run ended before { $setting } was due, at { $time }.
-# $node, $count
-story-started =
-    { $count ->
-        [one] Then { $node } was started.
-       *[other] Then { $node } were started.
-    }
-story-resumed = Then { $node } resumed.
-story-healed = Then the link was healed.
-story-repaired = Then { $node } was back to normal.
-story-freed = Then room was made.
 # $count, $tried
 story-timing = It depends on timing: { $count } of { $tried } nearby instants have this harm.
 story-only-shifts = It happens at nearby instants without { $lines } too.
 story-last-heartbeat = the last heartbeat at { $time }
 story-last-caught-up = when the follower was last caught up, at { $time }
-story-requested = Then the administrator ran `{ $action }`.
 story-heading = What happened
 story-replay = The rest is a replay. Its faults and its producer are assumed, and other faults may fit the logs too.
 story-fixed-timeout = a fixed timeout
-story-before-timer = That was before { $setting } could take effect.
 story-long-transactions = The application commits only every { $length } (transaction.interval).
 
 ## Short names of the harms that `diff` has no text for

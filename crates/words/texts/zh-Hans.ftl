@@ -4616,42 +4616,16 @@ life-in-log = 仍有 { $count } 条消息写入了日志。
 life-not-in-log = { $count } 条消息不在日志中。
 life-committed = { $who } 提交了含 { $count } 条消息的事务。
 life-aborted = { $who } 中止了含 { $count } 条消息的事务。
-life-session-expired = 经过 { $detail }，{ $who } 的会话过期。
-life-lagged = { $who } 的落后超过了 { $detail }。
-life-elected = { $who } 成为 { $partition } 的 leader。
-life-elected-unclean = { $who } 通过 unclean 选举成为 { $partition } 的 leader。
-life-leaderless = { $partition } 失去了 leader。
-life-isr = { $partition } 的 ISR 变为 { $whom }。
 life-lacked = { $who } 成为 leader，但缺少 { $count } 条消息。
-life-controller = { $who } 成为活跃控制器。
-life-member-removed = 协调器把 { $who } 移出了消费者组。
-life-assigned = { $partition } 被分配给 { $who }。
-life-timed-out = 协调器中止了事务。
-life-taken-over = 新的生产者接管了事务 ID，事务因此中止。
-life-elected-last-known = { $who } 是最后已知的 leader，再次成为 { $partition } 的 leader。
-life-running = 随后 { $who } 恢复运行。
-life-marked = 事务标记写入后，消费者得以继续读取。
 life-copied = { $who } 复制了 { $count } 条消息。
 life-acked = { $who } 确认了 { $count } 条消息。
 life-joined = { $who } 加入消费者组，引发了再均衡。
 life-left = { $who } 离开消费者组，引发了再均衡。
-life-revoked = { $who } 已交出 { $partition }。
-life-only-replica = { $partition } 只有一个副本。
-life-ineligible = { $who } 没有正常关闭，因此不再有资格当选。
-life-elected-last = { $who } 作为最后一个成员留在 ISR 中，因此成为 { $partition } 的 leader。
 life-expelled = { $who } 超过 { $detail } 没有心跳，已被协调器移出。
-life-stayed-leader = { $who } 仍是 leader，因为客户端的问题不会触发选举。
-life-confirmed = 控制器确认了 leader 的提议。
 life-cancelled = 协调器中止了 { $count } 条消息。
-life-fetched = 随后 { $whom } 拉取到了消息，高水位前进。
-life-heard = 随后这一变更传到了 { $who }。
-life-registered = { $who } 的新进程得以注册。
-life-uncontrolled = { $who } 停止前没有做任何交接（controlled.shutdown.enable=false）。
-life-ended = 随后 { $who } 的进程结束。
 life-loaded = { $who } 加载消费者组时，给了每个成员一个完整的新会话。
 life-unreplicated = leader 没能在 { $detail } 内提交这些消息，因此 { $who } 收到 REQUEST_TIMED_OUT，于是重试。
 life-unknown-topic = { $who } 拿不到主题的元数据，`send` 在 { $detail } 之后失败，涉及 { $count } 条消息。
-life-marked-aborted = 事务被中止，中止标记写入后，消费者得以继续读取。
 
 ## Stories of harms
 
@@ -4665,22 +4639,14 @@ story-retried = 其间，生产者因 { $errors } 而重试。
 story-ran-out = 从 { $since } 算起，{ $setting } 在 { $time } 到期。
 story-checked = 从 { $since } 算起，{ $setting } 在 { $end } 到期，下一次检查在 { $time }。
 story-pause-ended = 这类等待以 { $setting } 为基数。
-story-open = 运行结束时仍是如此。
 story-open-before = { $setting } 要到 { $time } 才生效，运行在此之前就结束了。
-story-started = 随后 { $node } 启动。
-story-resumed = 随后 { $node } 恢复。
-story-healed = 随后链路恢复。
-story-repaired = 随后 { $node } 恢复正常。
-story-freed = 随后腾出了空间。
 story-timing = 这取决于时机：相近的 { $tried } 个时刻里，有 { $count } 个会这样。
 story-only-shifts = 去掉 { $lines }，在邻近的时刻也会出现这种结果。
 story-last-heartbeat = { $time } 的最后一次心跳
 story-last-caught-up = follower 最后一次追上（{ $time }）
-story-requested = 随后管理员执行了 `{ $action }`。
 story-heading = 经过
 story-replay = 以下是重放。其中的故障和生产者是假设的，其他故障也可能与日志相符。
 story-fixed-timeout = 固定的超时时间
-story-before-timer = 此时 { $setting } 还没有起作用。
 story-long-transactions = 应用每 { $length } 才提交一次（transaction.interval）。
 
 ## Short names of the harms that `diff` has no text for

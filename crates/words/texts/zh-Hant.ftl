@@ -4616,42 +4616,16 @@ life-in-log = 仍有 { $count } 筆訊息寫入了日誌。
 life-not-in-log = { $count } 筆訊息不在日誌中。
 life-committed = { $who } 提交了含 { $count } 筆訊息的交易。
 life-aborted = { $who } 中止了含 { $count } 筆訊息的交易。
-life-session-expired = 經過 { $detail }，{ $who } 的 session 過期。
-life-lagged = { $who } 的落後超過了 { $detail }。
-life-elected = { $who } 成為 { $partition } 的 leader。
-life-elected-unclean = { $who } 通過 unclean 選舉成為 { $partition } 的 leader。
-life-leaderless = { $partition } 失去了 leader。
-life-isr = { $partition } 的 ISR 變為 { $whom }。
 life-lacked = { $who } 成為 leader，但缺少 { $count } 筆訊息。
-life-controller = { $who } 成為活躍控制器。
-life-member-removed = 協調器把 { $who } 移出了消費者群組。
-life-assigned = { $partition } 被分配給 { $who }。
-life-timed-out = 協調器中止了交易。
-life-taken-over = 新的生產者接管了交易 ID，交易因此中止。
-life-elected-last-known = { $who } 是最後已知的 leader，再次成為 { $partition } 的 leader。
-life-running = 隨後 { $who } 恢復執行。
-life-marked = 交易標記寫入後，消費者得以繼續讀取。
 life-copied = { $who } 複製了 { $count } 筆訊息。
 life-acked = { $who } 確認了 { $count } 筆訊息。
 life-joined = { $who } 加入消費者群組，引發了再平衡。
 life-left = { $who } 離開消費者群組，引發了再平衡。
-life-revoked = { $who } 已交出 { $partition }。
-life-only-replica = { $partition } 只有一個副本。
-life-ineligible = { $who } 沒有正常關閉，因此不再有資格當選。
-life-elected-last = { $who } 作為最後一個成員留在 ISR 中，因此成為 { $partition } 的 leader。
 life-expelled = { $who } 超過 { $detail } 沒有心跳，已被協調器移出。
-life-stayed-leader = { $who } 仍是 leader，因為用戶端的問題不會觸發選舉。
-life-confirmed = 控制器確認了 leader 的提議。
 life-cancelled = 協調器中止了 { $count } 筆訊息。
-life-fetched = 隨後 { $whom } 拉取到了訊息，高水位前進。
-life-heard = 隨後這一變更傳到了 { $who }。
-life-registered = { $who } 的新 process 得以註冊。
-life-uncontrolled = { $who } 停止前沒有做任何交接（controlled.shutdown.enable=false）。
-life-ended = 隨後 { $who } 的 process 結束。
 life-loaded = { $who } 載入消費者群組時，給了每個成員一個完整的新 session。
 life-unreplicated = leader 沒能在 { $detail } 內提交這些訊息，因此 { $who } 收到 REQUEST_TIMED_OUT，於是重試。
 life-unknown-topic = { $who } 拿不到 topic 的 metadata，`send` 在 { $detail } 之後失敗，涉及 { $count } 筆訊息。
-life-marked-aborted = 交易被中止，中止標記寫入後，消費者得以繼續讀取。
 
 ## Stories of harms
 
@@ -4665,22 +4639,14 @@ story-retried = 其間，生產者因 { $errors } 而重試。
 story-ran-out = 從 { $since } 算起，{ $setting } 在 { $time } 到期。
 story-checked = 從 { $since } 算起，{ $setting } 在 { $end } 到期，下一次檢查在 { $time }。
 story-pause-ended = 這類等待以 { $setting } 為基數。
-story-open = 執行結束時仍是如此。
 story-open-before = { $setting } 要到 { $time } 才生效，執行在此之前就結束了。
-story-started = 隨後 { $node } 啟動。
-story-resumed = 隨後 { $node } 恢復。
-story-healed = 隨後鏈路恢復。
-story-repaired = 隨後 { $node } 恢復正常。
-story-freed = 隨後騰出了空間。
 story-timing = 這取決於時機：相近的 { $tried } 個時刻裡，有 { $count } 個會這樣。
 story-only-shifts = 去掉 { $lines }，在鄰近的時刻也會出現這種結果。
 story-last-heartbeat = { $time } 的最後一次心跳
 story-last-caught-up = follower 最後一次追上（{ $time }）
-story-requested = 隨後管理員執行了 `{ $action }`。
 story-heading = 經過
 story-replay = 以下是重放。其中的故障和生產者是假設的，其他故障也可能與日誌相符。
 story-fixed-timeout = 固定的逾時時間
-story-before-timer = 此時 { $setting } 還沒有起作用。
 story-long-transactions = 應用每 { $length } 才提交一次（transaction.interval）。
 
 ## Short names of the harms that `diff` has no text for

@@ -180,11 +180,7 @@ impl Rule {
             Expired | Blocked | UnknownTopic | OutOfRetries | Refused | Died => Rule::GaveUp,
             Acked | AckedByIsr | Written | Sent | FirstWritten | Unanswered | Unreplicated
             | Retried | Copied | Read | Truncated | Stranded | NotInLog | Committed | Aborted
-            | Cancelled | SessionExpired | Lagged | Elected | ElectedUnclean | ElectedLastKnown
-            | ElectedLast | Ineligible | Running | Marked | MarkedAborted | Leaderless | Isr
-            | Lacked | Controller | MemberRemoved | Assigned | Joined | Left | Loaded
-            | Uncontrolled | Ended | Fetched | Heard | Registered | Confirmed | Expelled
-            | StayedLeader | Revoked | OnlyReplica | TimedOut | TakenOver => return None,
+            | Cancelled | Lacked | Joined | Left | Loaded | Expelled => return None,
         })
     }
 

@@ -4,7 +4,7 @@ use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, order};
 use highwater_scenario::libraries::Library;
 use highwater_sim::ledger::Interval;
 use highwater_sim::waits::{Ending, Phase, Timeout, Wait, WaitKind, Waiter};
-use highwater_sim::{Action, ActionTarget};
+
 use highwater_words::{StoryTexts, by_kind, count};
 
 use super::figures::{duration, list, rough_duration, rough_instant};
@@ -29,7 +29,7 @@ impl Sentences {
         }
     }
 
-    /// Who waited for what in a phase, and how that ended.
+    /// Who waited for what in a phase, and how its timer ran.
     pub fn phase(&self, told: &ToldPhase) -> String {
         let t = self.story();
         let error = |error: &ErrorCode| match told
@@ -49,25 +49,7 @@ impl Sentences {
         let retries = (!told.errors.is_empty())
             .then(|| t.retried(&self.names().list(errors.map(error).collect())));
         let origins = told.origins.iter().map(|stage| self.stage(stage));
-        let halts = told.halts.iter().map(|reason| self.together(&[reason]));
-
-        // A session runs on after a crashed process has been started again, or has got room.
-        let spared = next_timer(&told.phase).filter(|(wait, _)| {
-            (is_stale(&told.phase) || !wait.kind.is_attempt())
-                && told.repair.as_ref().is_some_and(|it| !matches!(it, Action::FreeDisk { .. }))
-                && told.started.is_empty()
-        });
-        let spared = spared.map(|(wait, timeout)| t.before_timer(&self.timer(wait, &timeout)));
-        let results = told.results.iter().map(|stage| self.stage(stage));
-        paragraph(
-            origins
-                .chain(halts)
-                .chain([self.chain(told)])
-                .chain(retries)
-                .chain(self.ending(told))
-                .chain(spared)
-                .chain(results),
-        )
+        paragraph(origins.chain([self.chain(told)]).chain(retries).chain(self.clock(&told.phase)))
     }
 
     fn chain(&self, told: &ToldPhase) -> String {
@@ -159,49 +141,34 @@ impl Sentences {
         wait.setting().map_or(self.story().fixed_timeout, |key| self.key(owner, key))
     }
 
-    fn ending(&self, told: &ToldPhase) -> Option<String> {
-        let (t, phase) = (self.story(), &told.phase);
-        match (&phase.ending, &told.repair) {
-            (Ending::Timeout(wait), _) if wait.kind != WaitKind::ControllerElection => {
-                let timeout = wait.timeout?;
-                let [since, end, due] =
-                    [timeout.since, timeout.since + timeout.length, timeout.due].map(rough_instant);
-                let since = match wait.kind {
-                    WaitKind::BrokerSession => t.last_heartbeat(&since),
-                    WaitKind::Followers | WaitKind::RecentFollowers => t.last_caught_up(&since),
-                    _ => since,
-                };
-                let is_checked = matches!(
-                    wait.kind,
-                    WaitKind::BrokerSession
-                        | WaitKind::NewBrokerSession
-                        | WaitKind::Followers
-                        | WaitKind::TransactionEnd
-                );
-                Some(match self.timer(wait, &timeout) {
-                    timer if wait.kind == WaitKind::Backoff => t.pause_ended(&timer),
-                    timer if is_checked && end != due => t.checked(&timer, &since, &end, &due),
-                    timer => t.ran_out(&timer, &since, &due),
-                })
+    /// When the timer that ended a phase ran out, or when one would have.
+    fn clock(&self, phase: &Phase) -> Option<String> {
+        use WaitKind::*;
+        let t = self.story();
+        let wait = match &phase.ending {
+            Ending::Timeout(wait) if wait.kind != ControllerElection => wait,
+            Ending::Open => {
+                let (wait, timeout) = next_timer(phase)?;
+                let due = rough_instant(timeout.due);
+                return Some(t.open_before(&self.timer(wait, &timeout), &due));
             }
-            (Ending::Open, _) => {
-                Some(next_timer(phase).map_or(t.open.to_owned(), |(wait, timeout)| {
-                    t.open_before(&self.timer(wait, &timeout), &rough_instant(timeout.due))
-                }))
-            }
-            (_, Some(repair)) => Some(match (repair, repair.target()) {
-                _ if !told.started.is_empty() => self.started(&told.started),
-                (Action::FreeDisk { .. }, _) => t.freed.to_owned(),
-                (Action::Resume(node), _) => t.resumed(&self.node(*node)),
-
-                (Action::Client(client, _), _) => {
-                    t.resumed(&self.node(self.names().client(*client)?))
-                }
-                (Action::HealAll, _) | (_, ActionTarget::Link(_)) => t.healed.to_owned(),
-                _ => t.repaired(&self.node(repair.node()?)),
-            }),
-            _ => told.request.as_ref().map(|action| t.requested(action)),
-        }
+            _ => return None,
+        };
+        let timeout = wait.timeout?;
+        let [since, end, due] =
+            [timeout.since, timeout.since + timeout.length, timeout.due].map(rough_instant);
+        let since = match wait.kind {
+            BrokerSession => t.last_heartbeat(&since),
+            Followers | RecentFollowers => t.last_caught_up(&since),
+            _ => since,
+        };
+        let is_checked =
+            matches!(wait.kind, BrokerSession | NewBrokerSession | Followers | TransactionEnd);
+        Some(match self.timer(wait, &timeout) {
+            timer if wait.kind == Backoff => t.pause_ended(&timer),
+            timer if is_checked && end != due => t.checked(&timer, &since, &end, &due),
+            timer => t.ran_out(&timer, &since, &due),
+        })
     }
 
     /// A stage in the life of records, or a decision.
@@ -219,7 +186,7 @@ impl Sentences {
         };
         let whom = match (stage.kind, stage.error) {
             (_, Some(error)) => error.name().to_owned(),
-            (Isr | AckedByFewer, _) => list(&stage.others),
+            (AckedByFewer, _) => list(&stage.others),
             _ => writers(&stage.others),
         };
         let setting = stage.setting.map(|setting| match self.key(stage.node, setting.key) {
@@ -229,18 +196,16 @@ impl Sentences {
             key => format!("{key}={}", value(&setting)),
         });
         let who = match stage.kind {
-            Read | Joined | Left | Expelled | Revoked | Assigned | MemberRemoved => {
-                names.nodes(nodes)
-            }
+            Read | Joined | Left | Expelled => names.nodes(nodes),
             _ => writers(nodes),
         };
-        let partition = stage.partition.map_or("", |id| names.partition(id));
-        let values = [&who, &whom, partition, &setting.unwrap_or_default(), &count(stage.records)];
-        capital(by_kind::stage(self.lang(), stage.kind.word(), values))
-    }
 
-    fn started(&self, nodes: &[NodeId]) -> String {
-        self.story().started(&self.names().nodes(nodes), &count(nodes.len()))
+        let values = [who, whom, setting.unwrap_or_default(), count(stage.records)];
+        capital(by_kind::stage(
+            self.lang(),
+            stage.kind.word(),
+            values.each_ref().map(String::as_str),
+        ))
     }
 
     /// A member and its output are one node, with two names.

@@ -5,15 +5,14 @@ mod failures;
 
 use highwater_protocol::transaction::Ending;
 use highwater_protocol::{
-    Acks, ChangeCause, ErrorCode, Event, Micros, NodeId, Offset, PartitionId, Time, order,
+    Acks, ErrorCode, Event, Micros, NodeId, Offset, PartitionId, Time, order,
 };
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::ledger::{RecordRun, Span, TransactionFate};
 use highwater_sim::{Ledger, TraceEvent, WorldEvent};
 
-use super::look::Change;
 use super::loss::both;
-use super::{Because, Setting, Value, Why};
+use super::{Setting, Value, Why};
 
 /// Records that have the same stage within this time are told together.
 const TOGETHER: Micros = Micros::from_secs(5);
@@ -58,37 +57,11 @@ highwater_words::words! {
         Aborted = "aborted",
         Cancelled = "cancelled",
         // What the cluster decided.
-        SessionExpired = "session_expired",
-        Lagged = "lagged",
-        Elected = "elected",
-        ElectedUnclean = "elected_unclean",
-        ElectedLastKnown = "elected_last_known",
-        ElectedLast = "elected_last",
-        Ineligible = "ineligible",
-        Running = "running",
-        Marked = "marked",
-        MarkedAborted = "marked_aborted",
-        Leaderless = "leaderless",
-        Isr = "isr",
         Lacked = "lacked",
-        Controller = "controller",
-        MemberRemoved = "member_removed",
-        Assigned = "assigned",
         Joined = "joined",
         Left = "left",
         Loaded = "loaded",
-        Uncontrolled = "uncontrolled",
-        Ended = "ended",
-        Fetched = "fetched",
-        Heard = "heard",
-        Registered = "registered",
-        Confirmed = "confirmed",
         Expelled = "expelled",
-        StayedLeader = "stayed_leader",
-        Revoked = "revoked",
-        OnlyReplica = "only_replica",
-        TimedOut = "timed_out",
-        TakenOver = "taken_over",
     }
 }
 
@@ -105,7 +78,7 @@ pub struct Stage {
     pub kind: StageKind,
     pub node: NodeId,
     pub others: Vec<NodeId>,
-    pub partition: Option<PartitionId>,
+
     pub setting: Option<Setting>,
     pub error: Option<ErrorCode>,
     pub when: Span,
@@ -114,16 +87,7 @@ pub struct Stage {
 
 impl Stage {
     pub(super) fn new(kind: StageKind, node: NodeId, when: Span) -> Stage {
-        Stage {
-            kind,
-            node,
-            others: Vec::new(),
-            partition: None,
-            setting: None,
-            error: None,
-            when,
-            records: 0,
-        }
+        Stage { kind, node, others: Vec::new(), setting: None, error: None, when, records: 0 }
     }
 
     /// Whether it says that a replica's copy no longer counts.
@@ -139,46 +103,6 @@ impl Stage {
 
     fn of(self, records: u64) -> Stage {
         Stage { records, ..self }
-    }
-
-    pub(super) fn of_change(change: &Change) -> Option<Stage> {
-        let kind = match change.after.leader {
-            None if change.moves_leader() => StageKind::Leaderless,
-            Some(leader) if change.is_unclean() && change.before.last_known_elr == [leader] => {
-                StageKind::ElectedLastKnown
-            }
-            Some(_) if change.moves_leader() && change.is_unclean() => StageKind::ElectedUnclean,
-            Some(leader)
-                if change.before.leader.is_none()
-                    && change.before.isr == [leader]
-                    && change.before.replicas.len() > 1 =>
-            {
-                StageKind::ElectedLast
-            }
-            Some(_) if change.moves_leader() => StageKind::Elected,
-            Some(_) if change.before.isr != change.after.isr => StageKind::Isr,
-            _ => {
-                let ChangeCause::BrokerRegistered(node) = change.cause else { return None };
-                let has_left =
-                    change.before.elr.contains(&node) && !change.after.elr.contains(&node);
-                return has_left
-                    .then(|| Stage::new(StageKind::Ineligible, node, (change.time, change.time)));
-            }
-        };
-        let stage = Stage::new(
-            kind,
-            change.after.leader.or(change.before.leader)?,
-            (change.time, change.time),
-        );
-        Some(Stage { others: change.after.isr.clone(), partition: Some(change.partition), ..stage })
-    }
-
-    /// Whether a change of a partition makes the one just before it not worth telling.
-    pub(super) fn supersedes(&self, earlier: &Stage) -> bool {
-        self.partition.is_some()
-            && (self.kind == StageKind::Assigned) == (earlier.kind == StageKind::Assigned)
-            && self.partition == earlier.partition
-            && (self.kind != StageKind::Isr || earlier.kind == StageKind::Isr)
     }
 
     /// Whether the same happened, to whichever records and at whichever time.
@@ -470,38 +394,27 @@ impl Why<'_> {
         })
     }
 
-    /// A change of a partition, after the timers that led to it.
-    pub(super) fn decision(&self, change: &Change) -> Vec<Stage> {
-        let mut stages = Vec::new();
-        let own = self.subjects().iter().find(|other| other.fact == Some(change.fact));
-        stages.extend(own.into_iter().flat_map(|own| self.change_reasons(own)).filter_map(
-            |reason| {
-                let (kind, node) = match reason.because {
-                    Because::SessionEnded { broker, .. }
-                    | Because::SessionExpired { broker, .. } => (StageKind::SessionExpired, broker),
-                    Because::NotCaughtUp { replica, .. }
-                    | Because::Silent { replica, .. }
-                    | Because::TooFarBehind { replica, .. } => (StageKind::Lagged, replica),
-                    _ => return None,
-                };
-                let time = reason
-                    .time
-                    .filter(|time| change.time.since(*time) > super::phases::AT_ONCE)
-                    .unwrap_or(change.time);
-                // ZooKeeper can agree on another session than the broker has asked for.
-                let agreed = |own: Setting| match reason.because {
-                    Because::SessionExpired { agreed, .. } => {
-                        Setting { value: Value::Duration(agreed), ..own }
-                    }
-                    _ => own,
-                };
-                Some(Stage {
-                    setting: reason.settings.first().copied().map(agreed),
-                    ..Stage::new(kind, node, (time, time))
-                })
-            },
-        ));
-        stages.extend(Stage::of_change(change).filter(|_| !self.is_first_step(change)));
-        stages
+    /// A producer's retry, with the client's or the leader's timeout if one ran out.
+    fn retry(&self, node: NodeId, time: Time, error: ErrorCode) -> Stage {
+        let stage = |kind| Stage::new(kind, node, (time, time));
+        let of_client = Setting::of_producer(self.run, node, "request.timeout.ms", |config| {
+            Value::Duration(config.request_timeout_ms)
+        });
+        // A timeout closes the connection, and so fails the later requests too.
+        let mut own = self.events((time, time)).filter(|(_, _, who, _)| *who == node);
+        if own.any(|(.., event)| matches!(event, Event::RequestTimedOut { .. })) {
+            return Stage { setting: of_client, ..stage(StageKind::Unanswered) };
+        }
+        if error != ErrorCode::RequestTimedOut {
+            return Stage { error: Some(error), ..stage(StageKind::Retried) };
+        }
+        let spec = self.run.producer_index(node).map(|index| &self.run.schedule().producers[index]);
+        let setting = match spec.and_then(|spec| spec.config.ack_timeout_ms) {
+            Some(_) => Setting::of_producer(self.run, node, "ack.timeout.ms", |config| {
+                Value::Duration(config.ack_timeout_ms.unwrap_or(config.request_timeout_ms))
+            }),
+            None => of_client,
+        };
+        Stage { setting, ..stage(StageKind::Unreplicated) }
     }
 }

@@ -1,45 +1,32 @@
 //! The reasons for a wait: its phases, as the nodes have told them in a replay.
 
-mod events;
+mod origins;
 
 use highwater_protocol::{ErrorCode, Event, Micros, NodeId, PartitionId, Time};
-use highwater_sim::ActionTarget;
 use highwater_sim::ledger::Interval;
 use highwater_sim::pause::at_once;
-use highwater_sim::schedule::TimedAction;
 use highwater_sim::waits::{Ending, Outage, Phase, Replay, Wait, WaitKind, Waiter};
-use highwater_sim::{Action, ActionKind, TraceEvent};
+use highwater_sim::{Action, TraceEvent};
 
-use super::{Because, Fault, Reason, Setting, Source, Stage, Subject, Value, What, Why};
+use super::{Because, Fault, FaultKind, Reason, Setting, Source, Stage, Subject, Value, What, Why};
 use highwater_protocol::order::each_once;
 use highwater_sim::schedule::{Client, ClientVerb};
 
 /// A decision is committed within this time of the event that has set it off.
 pub(super) const AT_ONCE: Micros = Micros::from_millis(150);
 
-/// A phase, with what the history shows of its course and its end.
+/// A phase, with what the history shows of its course. Its row says what ended it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ToldPhase {
     pub phase: Phase,
     pub partition: PartitionId,
     pub waiter: Waiter,
-    /// The chain of the phase before.
-    pub earlier: Vec<Wait>,
-    /// What had brought its new waits about, and why brokers had stopped themselves.
+    /// What had brought its waits about.
     pub origins: Vec<Stage>,
-    pub halts: Vec<Reason>,
     /// The errors after which the producer tried again.
     pub errors: Vec<ErrorCode>,
     /// Whether the client itself gave up on a request. A leader can report a timeout too.
     pub has_timed_out: bool,
-    /// The repair that ended it.
-    pub repair: Option<Action>,
-    /// The nodes that were started then.
-    pub started: Vec<NodeId>,
-    /// The administrator's request that did, as in a script.
-    pub request: Option<String>,
-    /// What its end brought about.
-    pub results: Vec<Stage>,
 }
 
 impl Why<'_> {
@@ -102,72 +89,25 @@ impl Why<'_> {
         self.reading.phases.borrow().get(&outage).cloned().unwrap_or_default()
     }
 
-    pub fn told(&self, outage: Outage, phases: Vec<Phase>) -> Vec<ToldPhase> {
-        let mut earlier = Vec::new();
-        let tell = |phase: Phase| {
-            let client = phase.chain.first().map(|wait| wait.node);
-            let errors = self
-                .events((phase.from + AT_ONCE, Time(phase.to.0.saturating_sub(AT_ONCE.0))))
-                .filter_map(|(_, _, node, event)| match event {
-                    Event::Retried { partition, error, .. }
-                        if Some(node) == client && partition == outage.partition =>
-                    {
-                        Some(error)
-                    }
-                    _ => None,
-                });
-            let timed = match phase.ending {
-                Ending::Action(index) => Some(&self.run.schedule().actions[index as usize]),
-                _ => None,
-            };
-            // Of several repairs at one instant, that of a node in the chain has ended it.
-            let is_awaited = |own: &&TimedAction| {
-                matches!(own.action.target(), ActionTarget::Process(node)
-                    if phase.chain.iter().any(|wait| wait.kind.is_fault() && wait.node == node))
-            };
-            let same = self.run.schedule().actions.iter().filter(|own| {
-                timed.is_some_and(|it| it.at == own.at && it.action.kind() == own.action.kind())
-            });
-            let repair = timed.into_iter().chain(same).find(is_awaited).or(timed);
-            let repair = repair.map(|timed| timed.action.clone());
-            let is_new = |wait: &&Wait| !earlier.iter().any(|known: &Wait| known.is_same(wait));
-            let new = Vec::from_iter(phase.chain.iter().filter(is_new));
-            let down = new.iter().filter(|wait| {
-                wait.kind == WaitKind::Down
-                    && self
-                        .faults
-                        .at(wait.node, (phase.seen, phase.to))
-                        .is_none_or(|fault| matches!(fault.kind, super::FaultKind::LogDirFailed(_)))
-            });
-            ToldPhase {
-                partition: outage.partition,
-                origins: each_once(new.iter().flat_map(|wait| self.origins(wait, &phase, outage))),
-                halts: down
-                    .filter_map(|wait| {
-                        let full = self.halted_without_room(wait.node, phase.seen);
-                        let is_told =
-                            phase.chain.contains(&Wait::new(WaitKind::DiskFull, wait.node));
-                        let all =
-                            full.unwrap_or_else(|| self.stopped_itself(wait.node, phase.seen));
-                        all.into_iter().next().filter(|_| !is_told)
-                    })
-                    .collect(),
-                has_timed_out: self.events((phase.from, phase.to)).any(|fact| {
-                    Some(fact.2) == client && matches!(fact.3, Event::RequestTimedOut { .. })
-                }),
-                waiter: outage.waiter,
-                started: timed.map(|timed| self.started_at(timed.at)).unwrap_or_default(),
-                earlier: std::mem::replace(&mut earlier, phase.chain.clone()),
-                errors: each_once(errors),
-                request: repair.as_ref().filter(|action| action.kind() == ActionKind::Admin).map(
-                    |action| highwater_scenario::Names::new(self.run.schedule()).action(action),
-                ),
-                repair: repair.filter(|action| action.kind() == ActionKind::Recovery),
-                results: self.results(&phase, outage),
-                phase,
-            }
+    pub fn told(&self, outage: Outage, phase: Phase) -> ToldPhase {
+        let client = phase.chain.first().map(|wait| wait.node);
+        let of_client = |when| {
+            self.events(when).filter(move |fact| Some(fact.2) == client).map(|(.., event)| event)
         };
-        phases.into_iter().map(tell).collect()
+        let within = (phase.from + AT_ONCE, Time(phase.to.0.saturating_sub(AT_ONCE.0)));
+        let errors = of_client(within).filter_map(|event| match event {
+            Event::Retried { partition, error, .. } if partition == outage.partition => Some(error),
+            _ => None,
+        });
+        ToldPhase {
+            partition: outage.partition,
+            waiter: outage.waiter,
+            origins: each_once(phase.chain.iter().filter_map(|it| self.origin(it, phase.seen))),
+            errors: each_once(errors),
+            has_timed_out: of_client((phase.from, phase.to))
+                .any(|event| matches!(event, Event::RequestTimedOut { .. })),
+            phase,
+        }
     }
 
     /// What nodes reported within an interval, both ends included.
@@ -213,7 +153,7 @@ impl Why<'_> {
 
     pub(crate) fn as_reasons(&self, outage: Outage, phases: Vec<Phase>) -> Vec<Reason> {
         let mut reasons = Vec::new();
-        for told in self.told(outage, phases) {
+        for told in phases.into_iter().map(|phase| self.told(outage, phase)) {
             let Phase { from, seen, ref chain, ref ending, .. } = told.phase;
             let mut behind: Vec<Reason> = chain
                 .iter()
@@ -292,6 +232,16 @@ impl Why<'_> {
             None => Source::Controller,
         };
         Some(Setting { key, value: Value::Duration(length), source })
+    }
+
+    pub(crate) fn stopped_uncontrolled(&self, broker: NodeId, time: Time) -> bool {
+        let last = self.faults.last_at(broker, time).map(|fault| fault.kind);
+        matches!(last, Some(FaultKind::Stopped(_) | FaultKind::Restarted(_)))
+            && self
+                .run
+                .schedule()
+                .broker(broker)
+                .is_some_and(|spec| !spec.config.controlled_shutdown_enable)
     }
 
     /// The nodes that the script starts at an instant.

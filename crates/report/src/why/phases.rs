@@ -2,6 +2,7 @@
 
 use highwater_explain::Diagnosed;
 use highwater_explain::message::Sentences;
+use highwater_explain::message::story::StoryWriter;
 use highwater_scenario::Lang;
 use highwater_sim::pause::at_once;
 use highwater_sim::waits::{Ending, Outage, Replay, Wait, Waiter};
@@ -53,7 +54,7 @@ struct WaitReport {
 impl PhaseReport {
     pub(super) fn all(diagnosed: &Diagnosed, sentences: &Sentences) -> Vec<PhaseReport> {
         let why = diagnosed.why();
-        let run = why.run();
+        let (run, writer) = (why.run(), StoryWriter::new(diagnosed, sentences));
         let names = highwater_explain::message::Names::new(run, Lang::En);
         let wait = |wait: &Wait| WaitReport {
             wait: wait.kind.name(),
@@ -64,7 +65,8 @@ impl PhaseReport {
         };
         let mut phases = Vec::new();
         for (outage, own) in at_once(Replay::new(run, Outage::all(&diagnosed.ledger)).phases()) {
-            phases.extend(why.told(outage, own).iter().map(|told| PhaseReport {
+            let told = own.into_iter().map(|phase| why.told(outage, phase));
+            phases.extend(told.map(|told| PhaseReport {
                 client: run.schedule().waiter_name(outage.waiter).unwrap_or_default().to_owned(),
                 role: match outage.waiter {
                     Waiter::Producer(_) => "producer",
@@ -83,7 +85,7 @@ impl PhaseReport {
                     Ending::Open => "end",
                 },
                 chain: told.phase.chain.iter().map(wait).collect(),
-                text: sentences.phase(told),
+                text: writer.phase(outage, &told),
             }));
         }
         phases

@@ -16,15 +16,11 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
     let said = |is_it: &dyn Fn(Event) -> bool| {
         reported(run, stage.when, |who, event| who == node && is_it(event))
     };
-    // A session's end is dated by the change that follows from it at once.
-    let anyone_said = |is_it: &dyn Fn(Event) -> bool| {
-        reported(run, (Time(from.0.saturating_sub(150_000)), to), |_, event| is_it(event))
-    };
+    let anyone_said = |is_it: &dyn Fn(Event) -> bool| reported(run, stage.when, |_, it| is_it(it));
     let states = |time| {
         history
             .partitions
             .iter()
-            .filter(|own| stage.partition.is_none_or(|id| id == own.partition))
             .flat_map(move |own| {
                 // One instant can have several changes.
                 let changes = own.changes_until(time);
@@ -119,57 +115,16 @@ fn agrees(run: &Run, stage: &Stage) -> bool {
                         == (stage.kind == Committed)
             })
         }),
-        SessionExpired => anyone_said(
-            &|event| matches!(event, Event::SessionExpired { broker, .. } if broker == node),
-        ),
-        Lagged => anyone_said(
-            &|event| matches!(event, Event::IsrShrinkProposed { replica, .. } if replica == node),
-        ),
-        Elected | StayedLeader | ElectedLast | ElectedUnclean | ElectedLastKnown => {
-            states(to).any(|state| state.leader == Some(node))
-        }
-        Ineligible => {
-            past().any(|state| state.last_known_elr.contains(&node) || state.elr.contains(&node))
-                && anyone_said(&|event| event == Event::BrokerRegistered { broker: node })
-        }
-        Leaderless => states(to).any(|state| state.leader.is_none()),
-        Isr => states(to).any(|state| state.isr == stage.others),
-        Running if history.broker(node).is_none() => {
-            run.probe(to, |probe| probe.process(node)) == highwater_sim::Process::Running
-        }
-        Running => {
-            said(&|event| event == Event::BrokerRunning)
-                || anyone_said(&|event| event == Event::BrokerUnfenced { broker: node })
-        }
-        Marked | MarkedAborted => {
-            history.last_stable.iter().any(|(_, series)| series.at(to) > Some(0))
-        }
-        Controller => history.controllers.iter().any(|own| (own.0, own.1) == (to, Some(node))),
-        MemberRemoved | Left | Expelled => anyone_said(
+        Left | Expelled => anyone_said(
             &|event| matches!(event, Event::MemberRemoved { member, .. } if member == node),
         ),
         Joined => anyone_said(
             &|event| matches!(event, Event::MemberJoined { member, .. } if member == node),
         ),
-        Confirmed => history
-            .partitions
-            .iter()
-            .flat_map(|own| &own.changes)
-            .any(|own| (own.0, own.2.cause) == (to, highwater_protocol::ChangeCause::IsrShrink)),
-        Fetched => led().any(|state| stage.others.iter().all(|peer| state.replicas.contains(peer))),
-        Heard => past().any(|state| state.replicas.contains(&node)),
-        Registered => anyone_said(&|event| event == Event::BrokerRegistered { broker: node }),
-        Uncontrolled => !run.schedule().broker(node).unwrap().config.controlled_shutdown_enable,
-        Ended => run.probe(to, |probe| probe.process(node)) == highwater_sim::Process::Down,
-        Revoked => said(&|event| matches!(event, Event::Revoked { .. })),
-        OnlyReplica => states(to).any(|state| state.replicas.len() == 1),
-        Assigned => said(&|event| matches!(event, Event::Assigned { .. })),
-        TimedOut => said(&|event| matches!(event, Event::TransactionTimedOut { .. })),
         Cancelled => said(&|event| {
             matches!(event, Event::TransactionFenced { .. } | Event::TransactionTimedOut { .. })
         }),
         Loaded => said(&|event| matches!(event, Event::CoordinatorLoaded { .. })),
-        TakenOver => said(&|event| matches!(event, Event::TransactionFenced { .. })),
     }
 }
 
@@ -190,11 +145,8 @@ fn stages_add_up_and_are_true() {
             stages.extend(life);
         }
         for outage in Outage::all(ledger) {
-            stages.extend(
-                why.told(outage, run.phases(outage))
-                    .into_iter()
-                    .flat_map(|told| [told.origins, told.results].concat()),
-            );
+            let phases = run.phases(outage).into_iter();
+            stages.extend(phases.flat_map(|phase| why.told(outage, phase).origins));
         }
         stages.iter().for_each(|stage| claims.check(stage.kind.word(), agrees(run, stage), stage));
     });

@@ -435,6 +435,6 @@ fn every_wait_and_stage_has_a_sentence() {
     let waits = WaitKind::ALL.iter().map(|kind| by_kind::wait(Lang::En, kind.name(), ["1"; 5]));
     let stages = highwater_explain::why::StageKind::ALL
         .iter()
-        .map(|(_, name)| by_kind::stage(Lang::En, name, ["1"; 5]));
+        .map(|(_, name)| by_kind::stage(Lang::En, name, ["1"; 4]));
     waits.chain(stages).for_each(|text| assert!(text.ends_with('.'), "{text}"));
 }

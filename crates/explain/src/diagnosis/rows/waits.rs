@@ -160,7 +160,7 @@ impl Why<'_> {
         continued(phases.map(|it| self.wait_row(outage, &it, (it.from, it.to))).collect())
     }
 
-    pub(super) fn wait_row(&self, outage: Outage, phase: &Phase, when: Interval) -> Row {
+    pub(crate) fn wait_row(&self, outage: Outage, phase: &Phase, when: Interval) -> Row {
         let block = self.block(outage, phase);
         let until = if when.1 == phase.to { self.until(phase, &block) } else { Vec::new() };
         let phases = vec![(outage, phase.clone())];

@@ -4,6 +4,7 @@ use highwater_protocol::{Micros, Time};
 use highwater_scenario::Names;
 use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::harms::Kind;
+use highwater_sim::waits::Outage;
 use highwater_sim::{Action, ActionKind};
 use highwater_words::count;
 
@@ -12,6 +13,7 @@ use super::blocks::Place;
 use crate::diagnosis::rows::{Claim, Row, Shown};
 use crate::figures::{rough_duration, rough_instant};
 use crate::message::waits::paragraph;
+use crate::why::ToldPhase;
 
 /// The list of elections and changes has so many rows.
 const CHANGES_MAX: usize = 30;
@@ -120,6 +122,13 @@ impl StoryWriter<'_> {
             ending: paragraph(often.into_iter().chain(until)),
             is_wait: row.waited().is_some(),
         }
+    }
+
+    /// One phase's chain of waits, and what ended it.
+    pub fn phase(&self, outage: Outage, told: &ToldPhase) -> String {
+        let row = self.why.wait_row(outage, &told.phase, (told.phase.from, told.phase.to));
+        let until = row.waited().into_iter().flat_map(|waited| self.until(waited));
+        paragraph([self.sentences.phase(told)].into_iter().chain(until))
     }
 
     pub(super) fn claim(&self, row: &Row) -> String {
