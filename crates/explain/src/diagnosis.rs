@@ -2,9 +2,10 @@
 //! and word it.
 
 mod absorption;
+mod blame;
 mod losses;
 mod normal;
-mod obstacles;
+
 mod phases;
 mod records;
 mod remedies;
@@ -17,13 +18,12 @@ use highwater_sim::pause::pause;
 pub(crate) use losses::{Loss, Sequel};
 pub use normal::Normal;
 pub(crate) use normal::NormalWait;
-pub(crate) use obstacles::ClientPhase;
-pub use obstacles::{Obstacle, Role};
+
+pub use blame::WaitCause;
 pub use phases::{Holdup, OutagePhase};
 pub(crate) use records::Evidence;
 pub use remedies::Remedy;
 pub use rule::Rule;
-pub use waits::WaitCause;
 
 use std::sync::Arc;
 
@@ -46,8 +46,8 @@ pub struct Diagnosis {
     pub assessment: Arc<Assessment>,
     /// The worst first.
     pub harms: Vec<DiagnosedHarm>,
-    /// Whatever held anybody up, in order of time. Advice reads them.
-    pub obstacles: Vec<Arc<Obstacle>>,
+    /// One for each row of each outage, whoever waited.
+    pub waits: Vec<RootCause>,
     /// The outages of all harms, for the charts. The phases of each are in order of time.
     pub phases: Vec<OutagePhase>,
     /// The script's faults and commands, in order of time.
@@ -83,7 +83,7 @@ pub struct RootCause {
     /// The records or microseconds that it accounts for.
     pub amount: u64,
     /// If somebody waited: the faults, and what ended the wait.
-    pub wait: Option<WaitCause>,
+    pub wait: Option<Arc<WaitCause>>,
     /// For records: the reason or the stage that has the rule.
     pub reason: Option<Reason>,
     pub stage: Option<Stage>,
@@ -125,14 +125,15 @@ impl Diagnosis {
         self.causes(self.first_kind()).first()
     }
 
-    /// The phases of the outages that the verdict states.
-    pub(crate) fn stated_phases(&self) -> impl Iterator<Item = &ClientPhase> + Clone {
-        let all = self.obstacles.iter().flat_map(|obstacle| &obstacle.phases);
-        all.filter(|phase| self.assessment.harms.is_stated(phase.kind))
+    /// The waits of the harms that the verdict states.
+    pub(crate) fn stated_waits(&self) -> impl Iterator<Item = &WaitCause> {
+        let is_stated = |kind| self.assessment.harms.is_stated(kind);
+        let stated = self.waits.iter().filter(move |cause| cause.kind.is_some_and(is_stated));
+        stated.filter_map(|cause| cause.wait.as_deref())
     }
 
     pub(crate) fn has_waited_for_controllers(&self) -> bool {
-        let mut waits = self.stated_phases().flat_map(|phase| &phase.phase.chain);
+        let mut waits = self.stated_waits().flat_map(WaitCause::waits);
         waits.any(|wait| Rule::of_wait(wait.kind) == Some(Rule::Quorum))
     }
 
@@ -273,29 +274,25 @@ impl Why<'_> {
         let first_kind = assessment.first_kind();
         let outages = self.outages_of_harms();
         self.replay(outages.iter().map(|(_, outage)| *outage).collect()).await;
-        let obstacles = self.obstacles_in(outages.clone());
+        let (mut waits, mut rows_of_outages) = (Vec::new(), Vec::new());
+        for (kind, outage) in outages {
+            pause().await;
+            let rows = self.rows_of_outage(outage);
+            waits.extend(rows.iter().filter_map(|row| self.cause_of_row(kind, row)));
+            rows_of_outages.push((outage, rows));
+        }
         let script = self.script_events();
         let mut harms = Vec::new();
         for harm in assessment.harms.iter() {
             pause().await;
-            let causes = self.root_causes(harm, &obstacles);
-            let remedies = remedies::of(harm.kind, &causes, &script);
-            let impact = assessment.harms.impacts.iter().find(|it| it.kind == harm.kind);
-            let rows = impact.map(|it| self.rows_of_harm(harm, it.of, &causes, &script));
-            harms.push(DiagnosedHarm {
-                kind: harm.kind,
-                rows: rows.unwrap_or_default(),
-                causes,
-                remedies,
-            });
+            harms.push(self.diagnose_harm(harm, &waits, &script));
         }
         let first = harms.iter().find(|harm| Some(harm.kind) == first_kind);
         let first = Shown::of(first.map_or(&[], |harm| &harm.rows));
-        let mut phases = Vec::new();
-        for outage in order::distinct(outages.into_iter().map(|(_, outage)| outage)) {
-            pause().await;
-            phases.extend(self.outage_phases(outage, &first));
-        }
+        order::sort_by_key(&mut rows_of_outages, |(outage, _)| *outage);
+        rows_of_outages.dedup_by_key(|(outage, _)| *outage);
+        let phases = rows_of_outages.iter().flat_map(|(it, rows)| phases::of(*it, rows, &first));
+        let phases = phases.collect();
         let mut diagnosis = Diagnosis {
             harms,
             phases,
@@ -304,14 +301,29 @@ impl Why<'_> {
             change: first_kind.is_none().then(|| self.harmless_change()).flatten(),
             normal: None,
             assessment,
-            obstacles,
+            waits,
             script,
         };
         diagnosis.normal = self.normal(&diagnosis);
         diagnosis
     }
 
-    fn root_causes(&self, harm: &Harm, obstacles: &[Arc<Obstacle>]) -> Vec<RootCause> {
+    fn diagnose_harm(
+        &self,
+        harm: &Harm,
+        waits: &[RootCause],
+        script: &[ScriptEvent],
+    ) -> DiagnosedHarm {
+        let kind = harm.kind;
+        let of = self.assessment().harms.impacts.iter().find(|it| it.kind == kind).map(|it| it.of);
+        let of_wait = of.filter(|_| kind.is_wait()).map(|of| self.rows_of_wait(harm, of));
+        let causes = self.root_causes(harm, of_wait.as_deref().unwrap_or_default(), waits);
+        let rows = of_wait.or_else(|| Some(self.rows_of_harm(harm, of?, &causes, script)));
+        let remedies = remedies::of(kind, &causes, script);
+        DiagnosedHarm { kind, rows: rows.unwrap_or_default(), causes, remedies }
+    }
+
+    fn root_causes(&self, harm: &Harm, rows: &[Row], waits: &[RootCause]) -> Vec<RootCause> {
         let harms = &self.assessment().harms;
         let borrowed = |causes: Vec<RootCause>| {
             causes.into_iter().map(|cause| RootCause { kind: Some(harm.kind), ..cause }).collect()
@@ -321,7 +333,7 @@ impl Why<'_> {
             borrowed(origin.map(|origin| self.causes_of_records(origin)).unwrap_or_default())
         };
         match harm.kind {
-            Kind::Failed => self.causes_of_failures(harm, obstacles),
+            Kind::Failed => self.causes_of_failures(harm),
             Kind::Diverged => self.causes_of_divergence(harm),
             // These follow from what happened to the producers' records.
             Kind::ReadAndGone => like([Kind::Lost, Kind::AtRisk]),
@@ -329,18 +341,16 @@ impl Why<'_> {
             // With transactions, a loop can repeat no output. Then its writes fail.
             Kind::Loop if self.evidence_of(harm).is_empty() => {
                 let failed = harms.get(Kind::Failed);
-                borrowed(
-                    failed.map(|it| self.causes_of_failures(it, obstacles)).unwrap_or_default(),
-                )
+                borrowed(failed.map(|it| self.causes_of_failures(it)).unwrap_or_default())
             }
             Kind::Behind if self.is_behind_by_itself() => self.causes_of_records(harm),
             kind if kind.is_wait() => {
-                let causes = self.causes_of_wait(harm, obstacles);
+                let causes = self.causes_of_wait(kind, rows, waits);
                 let is_known = causes.first().is_some_and(|cause| cause.rule != Rule::Unlisted);
                 // Writes that fail at once have waited for nothing.
                 match harms.get(Kind::Failed).filter(|_| kind == Kind::Writes && !is_known) {
                     Some(failed) => {
-                        let mut failures = self.causes_of_failures(failed, obstacles);
+                        let mut failures = self.causes_of_failures(failed);
                         failures
                             .retain(|cause| cause.rule != Rule::Unlisted && cause.wait.is_none());
                         [borrowed(failures), causes].concat()

@@ -13,6 +13,7 @@ use highwater_scenario::Plan;
 use highwater_sim::Schedule;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::schedule::TopicSpec;
+use highwater_sim::waits::Wait;
 
 use super::Change;
 use super::settings::is_timeout;
@@ -39,6 +40,15 @@ impl<'a> Remedies<'a> {
         self.schedule().topic_specs().nth(self.why.run().history().partition(id)?.topic.0.into())
     }
 
+    /// The waits of every client that the same rule held up at the time of a cause.
+    fn waits_like(&self, cause: &RootCause) -> Vec<&'a Wait> {
+        let Some(own) = &cause.wait else { return Vec::new() };
+        let same = self.diagnosis.waits.iter().filter(|other| other.rule == cause.rule);
+        let same = same.flat_map(|other| &other.wait);
+        let then = same.filter(|it| it.when.0 <= own.when.1 && own.when.0 <= it.when.1);
+        then.flat_map(|it| it.waits()).collect()
+    }
+
     /// The edits against a harm, by their tiers, and within those in the order of its remedies.
     pub(crate) fn against(&self, kind: Kind) -> Vec<Edit> {
         let Some(harm) = self.diagnosis.harm(kind) else { return Vec::new() };
@@ -62,7 +72,7 @@ impl<'a> Remedies<'a> {
 
     fn against_rule(&self, cause: &RootCause) -> Vec<Edit> {
         let mut all = self.of_rule(cause);
-        // Whatever is done about an obstacle, a leader that moves fails a write without retries.
+        // Whatever is done about a wait, a leader that moves fails a write without retries.
         if cause.kind == Some(Kind::Failed) && cause.wait.is_some() {
             for edit in all.iter_mut().filter(|edit| !edit.is_empty()) {
                 edit.extend(self.retries(cause));

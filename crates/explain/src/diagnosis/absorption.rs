@@ -8,7 +8,7 @@ use highwater_sim::PartitionHistory;
 use highwater_sim::ledger::{DELAY, Interval};
 use highwater_sim::schedule::Endpoint;
 
-use super::obstacles::SEQUEL;
+use super::blame::SEQUEL;
 use crate::why::{Change, Fault, FaultKind, What, Why};
 
 /// Faults of one kind that were absorbed in the same way.

@@ -5,8 +5,9 @@ use highwater_protocol::{Micros, NodeId, order};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::waits::{Wait, WaitKind};
 
-use super::obstacles::{SEQUEL, is_session};
-use super::{ClientPhase, Diagnosis, Obstacle, Role, Rule};
+use super::blame::{SEQUEL, is_session};
+use super::rows::Blocker;
+use super::{Diagnosis, RootCause, Rule, WaitCause};
 use crate::why::{FaultKind, Source, Why};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -14,7 +15,7 @@ pub struct Normal {
     pub wait: NormalWait,
     /// At how many instants the faults behind the normal waits began.
     pub failures: usize,
-    /// Whether every other obstacle was normal too, and nothing else went wrong.
+    /// Whether every other wait was normal too, and nothing else went wrong.
     pub is_all: bool,
 }
 
@@ -29,69 +30,72 @@ pub enum NormalWait {
     StaticRestart,
 }
 
+/// Such as a client that finds the new leader, or a process that is started again at once.
+fn is_brief(cause: &RootCause) -> bool {
+    matches!(cause.rule, Rule::OldLeader | Rule::Unreachable | Rule::Unlisted)
+        && cause.wait.as_ref().is_some_and(|wait| wait.length() <= SEQUEL)
+}
+
 impl Why<'_> {
     pub(super) fn normal(&self, diagnosis: &Diagnosis) -> Option<Normal> {
         let lead = diagnosis.lead().filter(|cause| cause.kind.is_some_and(Kind::is_time))?;
-        let wait = self.normal_wait(&lead.wait.as_ref()?.obstacle)?;
-        // Such as a client that finds the new leader, or a process that is started again at once.
-        let is_brief = |obstacle: &Obstacle| {
-            matches!(obstacle.rule, Rule::OldLeader | Rule::Unreachable | Rule::Unlisted)
-                && obstacle.length() <= SEQUEL
-        };
-        let obstacles = diagnosis.obstacles.iter();
-        let unusual =
-            Vec::from_iter(obstacles.filter(|it| self.normal_wait(it).is_none() && !is_brief(it)));
-        // A harm is normal only as a whole.
-        if unusual.iter().flat_map(|it| &it.phases).any(|phase| Some(phase.kind) == lead.kind) {
-            return None;
+        let own = self.normal_wait(lead).filter(|_| self.has_kept_its_minimum())?;
+        let (mut wait, mut times) = (own, Vec::new());
+        let mut is_all = diagnosis.assessment.harms.stated().all(|harm| harm.kind.is_time());
+        for cause in diagnosis.waits.iter().filter(|cause| !is_brief(cause)) {
+            let Some(other) = self.normal_wait(cause) else {
+                // A harm is normal only as a whole.
+                (cause.kind != lead.kind).then_some(())?;
+                is_all = false;
+                continue;
+            };
+            times.extend(cause.wait.as_ref().and_then(|it| Some(it.faults.last()?.time)));
+            // A broker can follow in one partition and lead in another.
+            if (own, other) == (NormalWait::DroppedFollower, NormalWait::Failover) {
+                wait = other;
+            }
         }
-        let is_all = unusual.is_empty()
-            && diagnosis.assessment.harms.stated().all(|harm| harm.kind.is_time());
-        let usual = diagnosis.obstacles.iter().filter(|it| self.normal_wait(it).is_some());
-        let times = usual.filter_map(|it| Some(it.faults().last()?.time));
         Some(Normal { wait, failures: order::distinct(times).len().max(1), is_all })
     }
 
-    fn normal_wait(&self, obstacle: &Obstacle) -> Option<NormalWait> {
-        let faults = obstacle.faults();
-        let failures = |node: &NodeId| {
-            self.faults().all.iter().filter(|fault| fault.kind.node() == Some(*node)).count()
+    fn normal_wait(&self, cause: &RootCause) -> Option<NormalWait> {
+        let own = cause.wait.as_ref().filter(|_| cause.rule.is_of_failover())?;
+        let failures = |node: NodeId| {
+            self.faults().all.iter().filter(|fault| fault.kind.node() == Some(node)).count()
         };
-        let is_ordinary = obstacle.bug.is_none()
-            && obstacle.when.1 < self.run().now()
-            && obstacle.nodes.iter().all(|node| failures(node) <= 1)
-            && self.has_kept_its_minimum();
-        if !is_ordinary || !obstacle.rule.is_of_failover() {
+        let mut nodes = own.faults.iter().filter_map(|fault| fault.kind.node());
+        if own.when.1 == self.run().now() || nodes.any(|node| failures(node) > 1) {
             return None;
         }
-        let has_expired = obstacle.phases.iter().filter_map(ClientPhase::expired).any(is_session);
-        if obstacle.rule == Rule::Rebalance && !has_expired {
-            let is_planned = faults.iter().all(|fault| fault.kind.is_planned());
-            let is_static = obstacle.has_wait(WaitKind::MemberSession);
+        if cause.rule == Rule::Rebalance {
+            // A member's session is long, and the application can choose a shorter one.
+            let is_planned = own.faults.iter().all(|fault| fault.kind.is_planned())
+                && !own.expired().is_some_and(is_session)
+                && !cause.waits_for(WaitKind::Processing)
+                && !cause.waits_for(WaitKind::OldMemberSession);
+            let is_static = cause.waits_for(WaitKind::MemberSession);
             let wait = if is_static { NormalWait::StaticRestart } else { NormalWait::Rebalance };
-            return (is_planned && !obstacle.has_wait(WaitKind::Processing)).then_some(wait);
+            return is_planned.then_some(wait);
         }
         // A pause, a cut or a slow disk has a cure, and a planned stop should cost no timer.
-        let is_sudden = faults
-            .iter()
-            .all(|it| matches!(it.kind, FaultKind::Crashed(_) | FaultKind::LostPower(_)));
-        if !is_sudden || !self.ends_with_usual_timer(obstacle) {
-            return None;
-        }
-        // A member's session is long, and the application can choose a shorter one.
-        match obstacle.role.filter(|_| obstacle.rule != Rule::Rebalance)? {
-            Role::Leader | Role::Both => Some(NormalWait::Failover),
-            Role::Follower => Some(NormalWait::DroppedFollower),
-        }
+        let is_sudden = |kind| matches!(kind, FaultKind::Crashed(_) | FaultKind::LostPower(_));
+        let is_usual = !own.faults.is_empty()
+            && own.faults.iter().all(|fault| is_sudden(fault.kind))
+            && self.has_usual_timer(own);
+        is_usual.then_some(match own.waited.block.by {
+            Blocker::FollowersOut { .. } => NormalWait::DroppedFollower,
+            _ => NormalWait::Failover,
+        })
     }
 
-    /// Whether it ended soon after a timer that is at most as long as its default.
-    fn ends_with_usual_timer(&self, obstacle: &Obstacle) -> bool {
-        let timers = obstacle.phases.iter().filter_map(|it| Some((it.expired()?, it.phase.to)));
-        let last = timers.clone().map(|(_, time)| time).max().unwrap_or_default();
-        let of_kafka = timers.filter(|(wait, _)| Rule::of_wait(wait.kind).is_some());
-        let main = of_kafka.max_by_key(|(wait, time)| (wait.kind != WaitKind::Heartbeat, *time));
-        obstacle.when.1 <= last + SEQUEL && main.is_some_and(|(it, _)| self.is_at_most_default(it))
+    /// Whether Kafka's first timer is no longer than its default, and the wait didn't outlast it.
+    fn has_usual_timer(&self, cause: &WaitCause) -> bool {
+        let last = cause.phases().next_back().into_iter().flat_map(|phase| &phase.chain);
+        let of_kafka = last.filter(|it| Rule::of_wait(it.kind).is_some_and(Rule::is_of_failover));
+        let timers = of_kafka.filter_map(|wait| Some((wait, wait.timeout?.due)));
+        let first = timers.min_by_key(|(_, due)| *due);
+        let end = cause.phases().next_back().map(|phase| phase.to);
+        first.is_some_and(|(wait, due)| end <= Some(due + SEQUEL) && self.is_at_most_default(wait))
     }
 
     fn is_at_most_default(&self, wait: &Wait) -> bool {

@@ -5,10 +5,9 @@ use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::waits::{Outage, WaitKind};
 
-use super::obstacles::SEQUEL;
+use super::blame::SEQUEL;
 use super::rows::{Block, Blocker, Row, Shown};
-use super::{ClientPhase, Diagnosis};
-use crate::why::Why;
+use super::{Diagnosis, RootCause};
 
 /// A part of one client's outage in which the same was in the way.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -46,41 +45,39 @@ pub enum Holdup {
     TopicDeleted,
 }
 
-impl Why<'_> {
-    /// `first` has the rows of the first harm. A brief phase without a number joins the one before.
-    pub(super) fn outage_phases(&self, outage: Outage, first: &Shown) -> Vec<OutagePhase> {
-        let mut all: Vec<OutagePhase> = Vec::new();
-        for row in self.rows_of_outage(outage) {
-            let Some(waited) = row.waited() else { continue };
-            let when = row.when();
-            let is_same = |shown: &&&Row| {
-                let is_then = shown.times.iter().any(|it| it.0 < when.1 && when.0 < it.1);
-                let own = shown.waited().filter(|_| is_then);
-                own.is_some_and(|it| (it.waiter, &it.block) == (waited.waiter, &waited.block))
-            };
-            let number = first.rows.iter().find(is_same).and_then(|shown| first.number(shown));
-            let holdup = holdup(&waited.block, outage);
-            let is_brief = row.length() <= SEQUEL;
-            match all.last_mut().filter(|last| last.number.or(number).is_none()) {
-                Some(last) if is_brief || last.holdup == holdup => last.when.1 = when.1,
-                Some(last) if last.when.1.since(last.when.0) <= SEQUEL => {
-                    (last.when.1, last.holdup) = (when.1, holdup);
-                }
-                _ => all.push(OutagePhase { outage, when, number, holdup }),
+/// `first` has the rows of the first harm. A brief phase without a number joins the one before.
+pub(super) fn of(outage: Outage, rows: &[Row], first: &Shown) -> Vec<OutagePhase> {
+    let mut all: Vec<OutagePhase> = Vec::new();
+    for row in rows {
+        let Some(waited) = row.waited() else { continue };
+        let when = row.when();
+        let is_same = |shown: &&&Row| {
+            let is_then = shown.times.iter().any(|it| it.0 < when.1 && when.0 < it.1);
+            let own = shown.waited().filter(|_| is_then);
+            own.is_some_and(|it| (it.waiter, &it.block) == (waited.waiter, &waited.block))
+        };
+        let number = first.rows.iter().find(is_same).and_then(|shown| first.number(shown));
+        let holdup = holdup(&waited.block, outage);
+        let is_brief = row.length() <= SEQUEL;
+        match all.last_mut().filter(|last| last.number.or(number).is_none()) {
+            Some(last) if is_brief || last.holdup == holdup => last.when.1 = when.1,
+            Some(last) if last.when.1.since(last.when.0) <= SEQUEL => {
+                (last.when.1, last.holdup) = (when.1, holdup);
             }
+            _ => all.push(OutagePhase { outage, when, number, holdup }),
         }
-        all
     }
+    all
 }
 
 impl Diagnosis {
     /// The actions of the schedule behind the first harm's waits, or else behind any wait. If
     /// trials have been run, also those that they blame for the first harm.
     pub fn harmful_actions(&self) -> Vec<u32> {
-        let phases = || self.obstacles.iter().flat_map(|obstacle| &obstacle.phases);
-        let is_first = |phase: &&ClientPhase| Some(phase.kind) == self.first_kind();
-        let has_own = phases().any(|phase| is_first(&phase));
-        let faults = phases().filter(|it| !has_own || is_first(it)).flat_map(|it| &it.faults);
+        let is_first = |cause: &RootCause| cause.kind == self.first_kind();
+        let has_own = self.waits.iter().any(is_first);
+        let waits = self.waits.iter().filter(|it| !has_own || is_first(it)).flat_map(|it| &it.wait);
+        let faults = waits.flat_map(|it| &it.faults);
         let awaited = order::distinct(faults.map(|fault| fault.action));
         let blamed = self.script.iter().filter(|event| {
             self.first_kind().is_some_and(|kind: Kind| event.blamed_for.contains(&kind))

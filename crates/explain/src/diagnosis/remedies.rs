@@ -4,11 +4,12 @@
 use highwater_protocol::order;
 use highwater_sim::ledger::harms::Kind;
 
+use super::blame::SEQUEL;
 use super::rule::Part;
 use super::{RootCause, Rule, ScriptEvent};
 
 /// So many causes of a harm get their remedies tried, and so many commands are left out.
-const CAUSES_MAX: usize = 4;
+const CAUSES_MAX: usize = 8;
 const COMMANDS_MAX: usize = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,8 +22,10 @@ pub enum Remedy {
 
 pub(super) fn of(kind: Kind, causes: &[RootCause], script: &[ScriptEvent]) -> Vec<Remedy> {
     let mut places: Vec<usize> = (0..causes.len()).collect();
-    places
-        .retain(|it| causes[..*it].iter().all(|other| other.likeness() != causes[*it].likeness()));
+    let is_repeat = |place: &usize| {
+        causes[..*place].iter().any(|other| other.likeness() == causes[*place].likeness())
+    };
+    order::sort_by_key(&mut places, is_repeat);
     // A client should outlast a failover, before anybody shortens that.
     if causes.first().is_some_and(|cause| cause.rule.is_of_failover()) {
         order::sort_by_key(&mut places, |place| causes[*place].rule != Rule::GaveUp);
@@ -39,8 +42,11 @@ fn rules_of(cause: &RootCause) -> Vec<Rule> {
     let Some(wait) = cause.wait.as_ref().filter(|_| cause.bug.is_none()) else {
         return vec![cause.rule];
     };
-    let in_chain = wait.phase.phase.chain.iter().filter_map(|wait| Rule::of_wait(wait.kind));
-    let of_faults = in_chain.filter(|rule| rule.part() == Part::Fault);
-    let others = wait.delay.iter().chain(wait.timer()).filter_map(|it| Rule::of_wait(it.kind));
+    let in_chains = wait.waits().filter_map(|wait| Rule::of_wait(wait.kind));
+    let of_faults = in_chains.filter(|rule| match rule.part() {
+        Part::Fault => true,
+        part => (part == Part::Delay || *rule == Rule::Quorum) && wait.length() > SEQUEL,
+    });
+    let others = wait.expired().and_then(|timer| Rule::of_wait(timer.kind));
     order::distinct(of_faults.chain(others).chain([cause.rule]))
 }

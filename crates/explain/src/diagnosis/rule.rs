@@ -67,12 +67,12 @@ pub enum Rule {
     Unlisted,
 }
 
-/// What a rule can be in the reason for a wait. The first that a chain has names its obstacle.
+/// What a rule can be in the reason for a wait. The first that a chain has is its row's.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Part {
     /// It kept a request from getting through.
     Block,
-    /// It kept an obstacle from clearing.
+    /// It kept a block from clearing.
     Delay,
     /// It is the state of a node or a link.
     Fault,

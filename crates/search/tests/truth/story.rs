@@ -4,7 +4,7 @@ use super::{Case, Claims, for_generated, scripts};
 use highwater_explain::Verdict;
 use highwater_explain::causes::Kind;
 use highwater_explain::counterfactual::{AdviceWriter, Advisor, Work};
-use highwater_explain::diagnosis::{RootCause, Rule, WaitCause};
+use highwater_explain::diagnosis::{RootCause, Rule};
 use highwater_explain::message::story::Step;
 use highwater_explain::why::StageKind;
 use highwater_protocol::{Acks, NodeId};
@@ -99,6 +99,7 @@ fn holds(case: &Case, cause: &RootCause) -> bool {
     let (history, schedule) = (case.run.history(), case.run.schedule());
     let producers = || schedule.producers.iter().map(|own| &own.config);
     let state = |id, time| &history.partition(id).unwrap().changes_until(time).last().unwrap().2;
+    let id = || cause.partition.unwrap();
     match (cause.rule, &cause.wait) {
         (Rule::UncleanElection, _) => history.partitions.iter().any(|own| {
             own.changes.windows(2).any(|pair| {
@@ -109,23 +110,16 @@ fn holds(case: &Case, cause: &RootCause) -> bool {
         (Rule::WeakAcks | Rule::Deposed, _) => producers().any(|own| own.acks != Acks::All),
         (Rule::NoIdempotence, _) => producers().any(|own| !own.enable_idempotence),
         (Rule::KnownBug, _) => cause.bug.is_some() || cause.kind == Some(Kind::Diverged),
-        (Rule::NoSpare, Some(WaitCause { obstacle, .. })) => obstacle.phases.iter().any(|phase| {
-            let replicas =
-                || state(phase.partition(), phase.phase.seen).registration.replicas.len();
-            phase.wait.as_ref().is_some_and(|wait| {
-                wait.kind == WaitKind::InternalTopic || replicas() as u64 <= wait.number.max(1)
-            })
+        (Rule::NoSpare, Some(own)) => own.wait.as_ref().is_some_and(|wait| {
+            let replicas = || state(id(), own.phase.seen).registration.replicas.len();
+            wait.kind == WaitKind::InternalTopic || replicas() as u64 <= wait.number.max(1)
         }),
-        (Rule::Deleted, Some(WaitCause { phase, .. })) => {
-            case.run.metadata().has_deleted(phase.partition())
-        }
-        (Rule::Hurried, Some(WaitCause { obstacle, phase, .. })) => {
-            obstacle.hurried.is_some_and(|(stop, missing)| {
-                let action = &schedule.actions[stop.action as usize].action;
-                matches!(action, Action::Stop(_) | Action::Restart { .. })
-                    && !state(phase.partition(), stop.time).registration.isr.contains(&missing)
-            })
-        }
+        (Rule::Deleted, Some(_)) => case.run.metadata().has_deleted(id()),
+        (Rule::Hurried, Some(own)) => own.hurried.is_some_and(|(stop, missing)| {
+            let action = &schedule.actions[stop.action as usize].action;
+            matches!(action, Action::Stop(_) | Action::Restart { .. })
+                && !state(id(), stop.time).registration.isr.contains(&missing)
+        }),
         _ => true,
     }
 }

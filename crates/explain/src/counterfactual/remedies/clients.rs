@@ -10,12 +10,12 @@ use highwater_scenario::libraries::Library;
 use highwater_sim::ledger::harms;
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::schedule::{ConsumerSpec, ProducerSpec};
-use highwater_sim::waits::{WaitKind, Waiter};
+use highwater_sim::waits::{Wait, WaitKind, Waiter};
 
 use super::{Edit, Remedies};
 use crate::counterfactual::settings::{extremes, round_length, topic_of, written};
 use crate::counterfactual::{Change, Measure, Owner, groups};
-use crate::diagnosis::{RootCause, WaitCause};
+use crate::diagnosis::RootCause;
 use crate::pace::Pace;
 use crate::why::{Because, InGroup, InTransaction, Source, StageKind};
 
@@ -52,7 +52,7 @@ impl<'a> Remedies<'a> {
 
     fn group(&self, cause: &RootCause) -> Option<GroupId> {
         if let Some(Waiter::Group(id) | Waiter::Commits(id)) =
-            cause.wait.as_ref().map(|it| it.phase.outage.waiter)
+            cause.wait.as_ref().map(|it| it.outage.waiter)
         {
             return Some(id);
         }
@@ -305,8 +305,9 @@ impl<'a> Remedies<'a> {
 
     /// The transactional producers that a cause is about.
     fn transactional(&self, cause: &RootCause) -> Vec<&'a ProducerSpec> {
-        let awaited = cause.wait.iter().flat_map(|wait| &wait.obstacle.nodes);
-        let awaited = awaited.filter_map(|node| self.why.run().producer_index(*node));
+        let open = [WaitKind::OpenTransaction, WaitKind::Takeover];
+        let awaited = cause.wait.iter().filter_map(|wait| wait.find(&open)?.peer());
+        let awaited = awaited.filter_map(|node| self.why.run().producer_index(node));
         let mut all: Vec<_> = awaited.map(|index| &self.schedule().producers[index]).collect();
         if all.is_empty() {
             all = self
@@ -331,8 +332,8 @@ impl<'a> Remedies<'a> {
 
     /// An instance id for a member that came back as a new one.
     pub(crate) fn static_member(&self, cause: &RootCause) -> Edit {
-        let phases = cause.wait.iter().flat_map(|wait| &wait.obstacle.phases);
-        let old = phases.filter_map(|phase| phase.find(&[WaitKind::OldMemberSession])?.peer());
+        let waits = self.waits_like(cause).into_iter();
+        let old = waits.filter(|it| it.kind == WaitKind::OldMemberSession).filter_map(Wait::peer);
         let members = order::distinct(old.filter_map(|node| self.why.run().consumer_index(node)));
         let specs = members.into_iter().map(|index| &self.schedule().consumers[index]);
         let change = |spec: &ConsumerSpec| Change::Setting {
@@ -389,10 +390,10 @@ impl<'a> Remedies<'a> {
     pub(crate) fn near_replica(&self, cause: &RootCause) -> Edit {
         let run = self.why.run();
         let schedule = self.schedule();
-        let change = cause.wait.as_ref().and_then(|WaitCause { phase, .. }| {
-            let wait = phase.wait.as_ref()?;
+        let change = cause.wait.as_ref().and_then(|own| {
+            let wait = own.wait.as_ref()?;
             let spec = &schedule.consumers[run.consumer_index(wait.node)?];
-            let isr = &self.why.registration(phase.outage.partition, phase.phase.seen)?.isr;
+            let isr = &self.why.registration(own.outage.partition, own.phase.seen)?.isr;
             let follower = isr.iter().rfind(|node| !wait.peers.contains(node))?;
             let (_, rack) = schedule.racks().find(|(_, rack)| rack.nodes.contains(follower))?;
             let value = rack.name.clone();

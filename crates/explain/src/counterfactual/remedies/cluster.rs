@@ -10,7 +10,7 @@ use highwater_sim::waits::{Wait, WaitKind};
 use super::{Edit, Remedies};
 use crate::counterfactual::settings::{min_insync_replicas, round_length, written};
 use crate::counterfactual::{Change, Measure, Owner, groups, racks, shape};
-use crate::diagnosis::{RootCause, Rule, WaitCause};
+use crate::diagnosis::{RootCause, Rule};
 use crate::why::{Because, Bug, FaultKind, StageKind, Unclean};
 
 /// The last release that doesn't skip markers (R11.10).
@@ -153,7 +153,7 @@ impl Remedies<'_> {
 
     /// If the brokers behind a wait failed with their rack.
     pub(crate) fn another_rack(&self, cause: &RootCause) -> Edit {
-        let faults = cause.wait.iter().flat_map(|wait| &wait.phase.faults);
+        let faults = cause.wait.iter().flat_map(|wait| &wait.faults);
         let has_rack = |node: &NodeId| {
             self.schedule().broker(*node).is_some_and(|spec| spec.config.broker_rack.is_some())
         };
@@ -227,7 +227,7 @@ impl Remedies<'_> {
     }
 
     pub(crate) fn controlled_shutdown(&self, cause: &RootCause) -> Edit {
-        let mut faults = cause.wait.iter().flat_map(|wait| &wait.phase.faults);
+        let mut faults = cause.wait.iter().flat_map(|wait| &wait.faults);
         let is_stop =
             faults.any(|it| matches!(it.kind, FaultKind::Stopped(_) | FaultKind::Restarted(_)));
         let is_off = self.schedule().brokers.iter().any(|it| !it.config.controlled_shutdown_enable);
@@ -238,38 +238,40 @@ impl Remedies<'_> {
         }
     }
 
-    /// The timer that ended the obstacle, or would have, for each client that it held up.
+    /// The timer that ended the wait, or would have, for each client that it held up.
     pub(crate) fn shorter_timer(&self, cause: &RootCause) -> Edit {
-        let Some(waited @ WaitCause { obstacle, phase, .. }) = &cause.wait else {
-            return Vec::new();
-        };
+        let Some(own) = &cause.wait else { return Vec::new() };
         let is_its = |wait: &&Wait| {
             let is_attempt = cause.rule == Rule::OldLeader && wait.kind.is_attempt();
-            wait.timeout.is_some() && (is_attempt || Rule::of_wait(wait.kind) == Some(cause.rule))
+            // A member learns of a rebalance with a heartbeat, but the group doesn't wait for that.
+            wait.timeout.is_some()
+                && wait.kind != WaitKind::Heartbeat
+                && (is_attempt || Rule::of_wait(wait.kind) == Some(cause.rule))
         };
-        let expired = waited.timer().filter(is_its);
-        let Some(key) = expired.or(phase.phase.chain.iter().find(is_its)).and_then(Wait::setting)
-        else {
+        // Nor does it wait for the limit of a rebalance that ends in time.
+        let mut running = own.phase.chain.iter().filter(|it| it.kind != WaitKind::Rebalance);
+        let timer = own.expired().filter(is_its).or(running.find(is_its));
+        let Some((timer, key)) = timer.zip(timer.and_then(Wait::setting)) else {
             return Vec::new();
         };
         // A paused member that is removed sooner only repeats more when it wakes.
-        let is_paused = phase.faults.iter().any(|it| matches!(it.kind, FaultKind::Paused(_)));
+        let is_paused = own.faults.iter().any(|it| matches!(it.kind, FaultKind::Paused(_)));
         if is_paused && key.ends_with("session.timeout.ms") && cause.rule == Rule::Rebalance {
             return Vec::new();
         }
-        let waits = obstacle.phases.iter().flat_map(|phase| &phase.phase.chain).filter(is_its);
-
+        let waits = self.waits_like(cause).into_iter().filter(is_its).chain([timer]);
+        let writer = own.find(&[WaitKind::OpenTransaction]).and_then(Wait::peer);
         let waits = waits.filter(|wait| wait.setting() == Some(key));
-        each_once(waits.filter_map(|wait| self.shortened(wait, obstacle.nodes.first().copied())))
+        each_once(waits.filter_map(|wait| self.shortened(wait, writer)))
     }
 
-    fn shortened(&self, wait: &Wait, awaited: Option<NodeId>) -> Option<Change> {
+    fn shortened(&self, wait: &Wait, writer: Option<NodeId>) -> Option<Change> {
         let key = wait.setting()?;
         let now = wait.timeout?.length;
         let run = self.why.run();
         let default = default_of(key).unwrap_or(now);
         let client = match wait.kind {
-            WaitKind::TransactionEnd => awaited?,
+            WaitKind::TransactionEnd => writer?,
             WaitKind::MemberSession | WaitKind::OldMemberSession | WaitKind::Rebalance => {
                 wait.peer()?
             }

@@ -23,7 +23,7 @@ impl Remedies<'_> {
         let curable = Vec::from_iter(all.iter().filter_map(|it| Some((*it, self.cure_of(it)?))));
         let causes = self.diagnosis.causes(Some(kind)).iter().filter(|cause| cause.amount > 0);
         let waits = causes.flat_map(|cause| &cause.wait);
-        let named = each_once(waits.flat_map(|wait| wait.obstacle.faults()));
+        let named = each_once(waits.flat_map(|wait| wait.faults.iter().copied()));
         let suspects = [named.clone(), self.nearest(all, kind)].concat();
         let mut edits = Vec::new();
         let mut cured: Vec<Fault> = Vec::new();

@@ -13,7 +13,7 @@ use super::{Edit, Remedies};
 use crate::counterfactual::measures::statement;
 use crate::counterfactual::rewrite::{Conduct, Rewrite, Who};
 use crate::counterfactual::{Change, Measure};
-use crate::diagnosis::{RootCause, WaitCause};
+use crate::diagnosis::RootCause;
 use crate::why::{Bug, Fault, FaultKind, StageKind};
 
 /// How soon an operator can act on a wait.
@@ -112,8 +112,10 @@ impl Remedies<'_> {
 
     /// Of two long stops, the second is put off. Other stops become a rolling restart.
     pub(crate) fn wait_for_isr(&self, cause: &RootCause) -> Vec<Edit> {
-        let Some(WaitCause { obstacle, .. }) = &cause.wait else { return Vec::new() };
-        if obstacle.is_during_move {
+        let hurried = cause.wait.as_ref().and_then(|wait| wait.hurried);
+        let at_stop =
+            hurried.and_then(|(stop, _)| self.why.registration(cause.partition?, stop.time));
+        if at_stop.is_some_and(|state| state.is_reassigning()) {
             return vec![self.after_move(cause)];
         }
         let restarts = self.restarts();
@@ -121,7 +123,7 @@ impl Remedies<'_> {
         let is_roll = restarts.len() > 2 || restarts.iter().all(is_brief);
         let roll = if is_roll { self.one_at_a_time(cause) } else { Vec::new() };
         let is_in_roll = |node| !roll.is_empty() && restarts.iter().any(|it| it.1 == node);
-        let hurried = obstacle.hurried.filter(|(_, other)| !is_in_roll(*other));
+        let hurried = hurried.filter(|(_, other)| !is_in_roll(*other));
         let later = hurried.and_then(|(stop, other)| self.postponed(cause, stop, other));
         vec![roll, later.unwrap_or_default()]
     }
@@ -195,13 +197,13 @@ impl Remedies<'_> {
     /// behind, or else the leader.
     pub(crate) fn stop_blocking(&self, cause: &RootCause) -> Edit {
         use WaitKind::{Down, Followers, Paused, PowerOff, RecentFollowers};
-        let edit = cause.wait.as_ref().and_then(|WaitCause { obstacle, phase, .. }| {
-            let wait = phase.find(&[Followers, RecentFollowers])?;
+        let edit = cause.wait.as_ref().and_then(|own| {
+            let wait = own.find(&[Followers, RecentFollowers])?;
             let broker = if let [only] = wait.peers[..] { only } else { wait.node };
-            let at = reaction_to(obstacle.when.0);
-            let is_fenced_soon = phase.find(&[Down, Paused, PowerOff]).is_some();
+            let at = reaction_to(own.when.0);
+            let is_fenced_soon = own.find(&[Down, Paused, PowerOff]).is_some();
             let stop = vec![(at, format!("stop broker {broker}"))];
-            (!is_fenced_soon && at < obstacle.when.1)
+            (!is_fenced_soon && at < own.when.1)
                 .then(|| self.rewritten(Conduct::StopBlocking(broker.0, at), Vec::new(), stop))
         });
         edit.unwrap_or_default()

@@ -4,7 +4,7 @@ use super::{Edit, Remedies};
 use crate::diagnosis::{RootCause, Rule};
 
 impl Remedies<'_> {
-    /// Within a tier, those that remove the obstacle come first, and more machines last.
+    /// Within a tier, those that remove the block come first, and more machines last.
     #[expect(clippy::too_many_lines, reason = "a flat match over all rules")]
     pub(super) fn of_rule(&self, cause: &RootCause) -> Vec<Edit> {
         match cause.rule {

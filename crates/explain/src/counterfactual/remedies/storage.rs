@@ -18,8 +18,7 @@ const SEGMENT_LEAST: u64 = 1 << 20;
 impl Remedies<'_> {
     pub(super) fn storage(&self, cause: &RootCause) -> Vec<Edit> {
         let run = self.why.run();
-        let phases = cause.wait.iter().flat_map(|wait| &wait.obstacle.phases);
-        let mut waits = phases.flat_map(|phase| &phase.phase.chain);
+        let mut waits = cause.wait.iter().flat_map(|wait| wait.waits());
         let Some(wait) = waits.find(|wait| Rule::of_wait(wait.kind) == Some(cause.rule)) else {
             return Vec::new();
         };

@@ -42,6 +42,14 @@ fn is_told_by(fault: &Fault, rows: &[Row]) -> bool {
 }
 
 impl Why<'_> {
+    pub(crate) fn rows_of_wait(&self, harm: &Harm, of: u16) -> Vec<Row> {
+        let impacts = self.assessment().harms.impacts.iter();
+        let impact = impacts.filter(|it| it.kind == harm.kind).take(1).find(|it| it.of == of);
+        let cover = cover(harm, of, impact, self.run().now());
+        at_once(self.replay(examined(&cover).collect()));
+        self.wait_rows(&cover)
+    }
+
     /// The rows of one owner's harm. A harm to a topic's records has those of all producers.
     pub(crate) fn rows_of_harm(
         &self,
@@ -51,11 +59,7 @@ impl Why<'_> {
         script: &[ScriptEvent],
     ) -> Vec<Row> {
         if harm.kind.is_wait() {
-            let impacts = self.assessment().harms.impacts.iter();
-            let impact = impacts.filter(|it| it.kind == harm.kind).take(1).find(|it| it.of == of);
-            let cover = cover(harm, of, impact, self.run().now());
-            at_once(self.replay(examined(&cover).collect()));
-            return self.wait_rows(&cover);
+            return self.rows_of_wait(harm, of);
         }
         let mut evidence: Vec<&Evidence> = Vec::new();
         for own in causes.iter().map(|cause| &*cause.evidence) {

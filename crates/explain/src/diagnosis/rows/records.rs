@@ -127,7 +127,7 @@ impl Why<'_> {
     }
 
     /// What held records up before they failed, for the producer and the partition that had most.
-    pub(super) fn waits_before_failure(&self, harm: &Harm) -> Vec<Row> {
+    pub(crate) fn waits_before_failure(&self, harm: &Harm) -> Vec<Row> {
         let each = harm.parts.chunk_by(|a, b| (a.of, a.partition) == (b.of, b.partition));
         let amount = |parts: &&[Part]| parts.iter().map(|part| part.amount).sum::<u64>();
         let Some(&[Part { of, partition, .. }, ..]) = each.rev().max_by_key(amount) else {

@@ -21,7 +21,7 @@ impl StoryWriter<'_> {
         let sentences = self.sentences;
         let has_faults = self.diagnosis.script.iter().any(|event| !event.faults.is_empty());
         let needs_none = cause.is_proved && cause.faults().is_empty() && has_faults;
-        let is_behind_wait = self.diagnosis.stated_phases().any(|it| !it.faults.is_empty());
+        let is_behind_wait = self.diagnosis.stated_waits().any(|it| !it.faults.is_empty());
         let chance = causes.chance.filter(|chance| chance.kind == cause.kind).map(|chance| {
             let (seeds, (least, most)) = (count(chance.seeds), chance.range);
             match chance.harmed < chance.seeds {
@@ -77,11 +77,11 @@ impl StoryWriter<'_> {
         let is_idle = |line: &usize| {
             let first = causes.faults[*line].actions[0];
             let action = &self.why.run().schedule().actions[first as usize].action;
-            let mut phases = self.diagnosis.stated_phases().map(|phase| &phase.phase);
+            let mut phases = self.diagnosis.stated_waits().flat_map(|wait| wait.phases());
             // A request that has ended a wait is a remedy.
             let is_remedy = action.kind() == ActionKind::Admin
                 && phases.any(|phase| phase.ending == Ending::Action(first));
-            let mut behind_waits = self.diagnosis.stated_phases().flat_map(|phase| &phase.faults);
+            let mut behind_waits = self.diagnosis.stated_waits().flat_map(|wait| &wait.faults);
             let is_behind_wait = behind_waits.any(|it| it.action == first);
             !is_remedy && !is_behind_wait
         };
