@@ -317,7 +317,8 @@ impl Faults {
             let mut later = (*next).max(i + 1)..done.len();
             *next = later.find(|at| kind.is_ended_by(&done[*at].action, run)).unwrap_or(done.len());
             let end = done.get(*next);
-            let is_restart = end.is_some_and(|end| end.time == *time);
+            let is_broker = kind.node().is_some_and(|node| run.schedule().broker(node).is_some());
+            let is_restart = is_broker && end.is_some_and(|end| end.time == *time);
             let kind = match kind {
                 FaultKind::Stopped(node) if is_restart => FaultKind::Restarted(node),
                 _ => kind,
