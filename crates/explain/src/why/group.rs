@@ -225,12 +225,16 @@ impl Scope<'_> {
         })
     }
 
-    /// Why the partition's member took long for its records, if it did.
+    /// Why the partition's slowest member of a time took long for its records, if it did.
     fn slow_member(&self, when: Interval) -> Vec<Reason> {
-        let Some((_, member)) = self.last_owner(when.1) else { return Vec::new() };
-        let fault = self.why.faults.slowing(member, when);
+        let later = self.owners(when.1).take_while(|(since, _)| *since > when.0);
+        let paces = self.last_owner(when.0).into_iter().chain(later).map(|(_, member)| {
+            let fault = self.why.faults.slowing(member, when);
+            let slowed = fault.and_then(|fault| fault.kind.latency());
+            (slowed.unwrap_or(self.config(member).process_time), member, fault)
+        });
+        let Some((each, member, fault)) = paces.max_by_key(|it| it.0) else { return Vec::new() };
         let config = self.config(member);
-        let each = fault.and_then(|fault| fault.kind.latency()).unwrap_or(config.process_time);
         if each > Micros::ZERO {
             let slow = InGroup::SlowProcessing { member, each }.into();
             return [slow].into_iter().chain(fault.map(Reason::from)).collect();

@@ -338,8 +338,10 @@ impl Why<'_> {
         let usual = run.schedule().consumers[index].config.process_time;
         let each = slowed.and_then(|fault| fault.kind.latency()).unwrap_or(usual);
         let group = &run.history().groups[usize::from(self.group_of(member)?.0)];
-        let own =
-            group.partitions.iter().filter(|it| owner_at(it, phase.seen) == Some(index as u16));
+        // A member that has left the group still works on its last poll.
+        let own = group.partitions.iter().filter(|it| {
+            [phase.from, phase.seen].iter().any(|time| owner_at(it, *time) == Some(index as u16))
+        });
         let committed = own.filter_map(|read| {
             let marks = &run.history().partition(read.partition)?.high_watermark;
             u64::try_from(marks.at(phase.to)? - marks.at(phase.from).unwrap_or(0)).ok()
