@@ -4,6 +4,7 @@ use super::locations::{LogRange, Uncounted};
 use super::{Election, Loss, Sources};
 use crate::recording::history::{PartitionHistory, ReplicaHistory};
 use crate::recording::trace::TraceEvent;
+use crate::{History, Process};
 use highwater_protocol::order;
 use highwater_protocol::{Event, NodeId, Offset, Time};
 
@@ -35,12 +36,14 @@ pub(super) fn loss(sources: &Sources, range: &LogRange, uncounted: &[Uncounted])
     loss.cuts.extend(last);
     order::sort(&mut loss.stranded);
     let partition = &sources.history.partitions[usize::from(range.partition.0)];
-    loss.election = election(partition, range, &held);
+    loss.election = election(sources.history, partition, range, &held);
     loss
 }
 
-/// The election since which no leader has had the record.
+/// The election since which no leader has had the record. One whose winner was down counts only if
+/// no other follows.
 fn election(
+    history: &History,
     partition: &PartitionHistory,
     range: &LogRange,
     held: &[(NodeId, Time)],
@@ -66,7 +69,13 @@ fn election(
         });
         let unclean = before.is_some_and(|before| state.is_elected_uncleanly(before));
         let this = Election { fact: *fact, time: *time, leader, leader_epoch: epoch, unclean };
-        found = if has { None } else { found.or(Some(this)) };
+        let has_served = |won: &Election| {
+            let states = history.broker(won.leader).map_or(&[][..], |it| &it.states);
+            let then = states.partition_point(|(since, ..)| *since <= won.time).saturating_sub(1);
+            let mut later = states[then..].iter().take_while(|(since, ..)| since < time);
+            later.any(|(_, process, _)| *process != Process::Down)
+        };
+        found = if has { None } else { found.filter(has_served).or(Some(this)) };
     }
     found
 }
