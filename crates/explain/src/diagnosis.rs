@@ -159,9 +159,10 @@ impl Diagnosis {
             causes.iter().filter(|cause| is_it(cause)).map(|cause| cause.amount).sum()
         };
         let (share, whole) = match kind {
-            Kind::Lost => {
-                (sum(&|it| it.loss() == first.loss()), self.assessment.scorecards().amount(kind))
-            }
+            Kind::Lost => (
+                sum(&|it| it.loss().is_like(&first.loss())),
+                self.assessment.scorecards().amount(kind),
+            ),
             Kind::Skipped | Kind::Repeated => {
                 let group = |it: &RootCause| it.evidence.subject.as_ref()?.what.group();
                 let is_own = |it: &RootCause| group(it) == group(first);

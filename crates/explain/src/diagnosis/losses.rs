@@ -3,7 +3,9 @@
 
 use highwater_protocol::{NodeId, PartitionId, order};
 
-use super::{Evidence, RootCause, Rule};
+use highwater_sim::ledger::harms::Kind;
+
+use super::{Diagnosis, Evidence, RootCause, Rule};
 use crate::why::{Because, Bug, FaultKind, StageKind};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,6 +57,34 @@ pub(crate) enum Sequel {
     Elected(NodeId),
     SmallIsr(Vec<NodeId>),
     None,
+}
+
+impl Loss {
+    /// Whether the same happened to the records, whyever no other copy saved them.
+    pub(crate) fn is_like(&self, other: &Loss) -> bool {
+        match (self, other) {
+            (Loss::Copies { how, nodes, .. }, Loss::Copies { how: same, nodes: others, .. }) => {
+                (how, nodes) == (same, others)
+            }
+            _ => self == other,
+        }
+    }
+}
+
+impl Diagnosis {
+    /// The loss of a cause, as far as it holds for all records that were lost alike.
+    pub(crate) fn common_loss(&self, cause: &RootCause) -> Loss {
+        let own = cause.loss();
+        let counted = self.causes(Some(Kind::Lost)).iter().filter(|it| it.amount > 0);
+        let others = counted.map(RootCause::loss).filter(|it| it.is_like(&own) && *it != own);
+        let others = Vec::from_iter(others);
+        let (Loss::Copies { how, nodes, .. }, false) = (own.clone(), others.is_empty()) else {
+            return own;
+        };
+        let is_elected = |it: &Loss| matches!(it, Loss::Copies { then: Sequel::Elected(_), .. });
+        let elected = [own].into_iter().chain(others).find(is_elected);
+        elected.unwrap_or(Loss::Copies { how, nodes, then: Sequel::None })
+    }
 }
 
 impl RootCause {

@@ -67,7 +67,7 @@ impl Further {
 pub struct StoryWriter<'a> {
     why: Why<'a>,
     pub(crate) sentences: &'a Sentences,
-    diagnosis: &'a Diagnosis,
+    pub(super) diagnosis: &'a Diagnosis,
     causes: &'a Causes,
 }
 

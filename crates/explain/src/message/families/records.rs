@@ -140,7 +140,7 @@ pub(super) fn loss(writer: &StoryWriter, cause: &RootCause) -> Words {
     let (acks, many) = acks(writer, cause);
     let rule = &t.no_wait(&acks, &many);
     let node = |node| names.node(node);
-    Some(vec![match cause.loss() {
+    Some(vec![match writer.diagnosis.common_loss(cause) {
         Loss::NeverWritten(_) => t.never_sent.to_owned(),
         Loss::Crashed { holders } => t.only_had_at_crash(&names.nodes(&holders), them, rule),
         Loss::HandedOver { holders, leader } => {
