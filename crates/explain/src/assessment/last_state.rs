@@ -86,7 +86,7 @@ impl LastState {
         let repairs = run.repairs();
         let mut state = LastState {
             faults: OpenFaults::of(run, &repairs),
-            copies: Copies::worst(run, &repairs),
+            copies: Copies::worst(run, ledger, &repairs),
             isr: None,
             unread: Unread::worst(run, ledger),
             roster: None,
@@ -178,17 +178,27 @@ fn replicas_of(partition: &PartitionHistory) -> &[NodeId] {
     partition.changes.last().map_or(&[], |(.., change)| &change.registration.replicas)
 }
 
+/// An offset at which a broker has a record that the leader hasn't.
+type Stray = (PartitionId, NodeId, Offset);
+
+fn strays(ledger: &Ledger) -> Vec<Stray> {
+    let all = ledger.producers.iter().flat_map(|producer| &producer.runs);
+    let lost = all.filter_map(|records| Some((records.place?, &records.loss.as_ref()?.stranded)));
+    lost.flat_map(|(at, nodes)| nodes.iter().map(move |it| (at.partition, *it, at.offset)))
+        .collect()
+}
+
 impl Copies {
     fn is_grave(&self) -> bool {
         self.shortage != Shortage::OutOfSync || self.minimum.is_some()
     }
 
-    fn worst(run: &Run, repairs: &[Action]) -> Option<Copies> {
+    fn worst(run: &Run, ledger: &Ledger, repairs: &[Action]) -> Option<Copies> {
         let history = run.history();
-        let changes = ConfigChanges::of(run);
+        let (changes, strays) = (ConfigChanges::of(run), strays(ledger));
         let partitions = history.partitions.iter().filter(|it| !history.is_internal(it.partition));
         let all: Vec<Copies> =
-            partitions.filter_map(|it| Copies::of(run, it, repairs, &changes)).collect();
+            partitions.filter_map(|it| Copies::of(run, it, repairs, &changes, &strays)).collect();
         let key = |it: &Copies| (it.shortage, it.minimum.is_none(), it.in_sync, it.replicas);
         let worst = all.iter().map(key).min()?;
         all.into_iter().filter(|copies| key(copies) == worst).reduce(|mut sum, next| {
@@ -205,6 +215,7 @@ impl Copies {
         partition: &PartitionHistory,
         repairs: &[Action],
         changes: &ConfigChanges,
+        strays: &[Stray],
     ) -> Option<Copies> {
         let state = &partition.changes.last()?.2.registration;
         let at_first = partition.changes.first()?.2.registration.replicas.len();
@@ -225,7 +236,11 @@ impl Copies {
         };
         let key = ConfigKey::MinInsyncReplicas;
         let minimum = Setting::of_topic(run, changes, partition.partition, key, run.now());
-        let copied = missing.iter().filter_map(|it| partition.replica(*it)?.log_end_offset.last());
+        let copied = missing.iter().filter_map(|node| {
+            let own = strays.iter().filter(|it| (it.0, it.1) == (partition.partition, *node));
+            let end = partition.replica(*node)?.log_end_offset.last()?;
+            Some(own.map(|it| it.2).fold(end, Offset::min))
+        });
         let single = partition.high_watermark.last().unwrap_or(0) - copied.fold(0, Offset::max);
         let replicas = match shortage {
             Shortage::NoLeader => 0,
