@@ -146,10 +146,16 @@ impl Advisor {
         while self.advance(1_000_000) == Work::More {}
     }
 
-    /// Whether a pair may still be found against the harm at this place.
-    pub(super) fn awaits_pairs(&self, place: usize) -> bool {
-        let has_pair = self.waiting.iter().any(|(candidate, _)| *candidate == Candidate::Pair);
-        place > self.current || place == self.current && has_pair
+    /// Whether a pair or a setting may still do more against the harm at this place.
+    pub(super) fn awaits_better(&self, place: usize) -> bool {
+        let advice = &self.advice[place];
+        let is_cured =
+            || advice.singles.iter().any(|it| it.cures(advice) && !it.weakens_durability);
+        let is_early = |(candidate, edit): &(Candidate, Edit)| {
+            *candidate != Candidate::Other && edit[0].tier() == Tier::Beforehand
+        };
+        place > self.current
+            || place == self.current && self.waiting.iter().any(is_early) && !is_cured()
     }
 
     /// What can be decided beforehand comes first, then its pairs, and other harms' edits last.

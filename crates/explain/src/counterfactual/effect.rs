@@ -3,6 +3,7 @@
 use super::writer::alike;
 use super::{Advice, AdviceWriter, Change, Trial};
 use crate::contrast::{Measure, Pair, Row, Shift};
+use highwater_sim::ledger::harms::{Kind, Scorecards};
 use highwater_words::{AdviceTexts, Thing, texts};
 
 impl AdviceWriter<'_> {
@@ -78,6 +79,12 @@ impl Trial {
         let pair = self.after.as_deref().map(|after| Pair { before: &advice.before, after });
         let mut all = pair.map(Pair::prices).unwrap_or_default();
         all.retain(|shift| !self.accidents.contains(&shift.measure));
+        // Repeats that the run's end has only put off are no cost of the change.
+        let due =
+            |cards: &Scorecards| cards.sum(|it| it.amount(Kind::Repeated) + it.left_to_repeat);
+        if self.after.as_deref().is_some_and(|after| due(after) <= due(&advice.before)) {
+            all.retain(|shift| shift.measure != Measure::Harm(Kind::Repeated));
+        }
         all
     }
 }

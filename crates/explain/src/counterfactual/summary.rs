@@ -82,7 +82,7 @@ impl Advisor {
             let place = self.advice().iter().position(|advice| advice.harm.kind == kind);
             let single = self.edits.iter().filter(|edit| edit.0 == kind).find_map(is_first);
             self.pair_against(kind).is_some()
-                || single == Some(true) && !place.is_some_and(|place| self.awaits_pairs(place))
+                || single == Some(true) && !place.is_some_and(|place| self.awaits_better(place))
         };
         let needs_no_edit = self.is_only_normal()
             || matches!(self.opening, Some(Opening::Fencing | Opening::AbortByHand));
@@ -108,6 +108,10 @@ impl Advisor {
     pub fn recommended(&self) -> Vec<(&Advice, &Trial)> {
         let of_kinds = self.edits.chunk_by(|one, next| one.0 == next.0).flat_map(|edits| {
             let singles = edits.iter().filter_map(|(kind, edit)| self.trial_of(*kind, edit));
+            let mut singles = Vec::from_iter(singles);
+            order::sort_by_key(&mut singles, |(advice, it)| {
+                (it.changes[0].tier(), !it.cures(advice))
+            });
             self.pair_against(edits[0].0).into_iter().chain(singles)
         });
         let mut all = Vec::from_iter(of_kinds.filter(|(_, trial)| trial.helps != Helps::Not));
@@ -163,7 +167,7 @@ impl Advisor {
         // An edit that was found against another harm leads with what it does for the first.
         let for_first = |(advice, trial)| match self.advice().first() {
             Some(first) if !self.is_of_first(advice) && Trial::has_effect(trial, first) => {
-                (first, trial)
+                (first, self.trial_of(first.harm.kind, &trial.changes).map_or(trial, |it| it.1))
             }
             _ => (advice, trial),
         };
@@ -178,7 +182,7 @@ impl Advisor {
         });
         let has_no_edit = matches!(self.opening, Some(Opening::Normal(_))) && !has_edit;
         let mut repair = self.last_state.advice(writer.lang);
-        let at_once = repair.take_if(|_| has_no_edit || self.advice().is_empty());
+        let at_once = repair.take_if(|_| has_no_edit || edit.is_none() && listed.is_empty());
         let first = opening
             .into_iter()
             .chain(edit.into_iter().chain(second).map(piece))
@@ -335,7 +339,7 @@ impl AdviceWriter<'_> {
             true => t.reduces(harms::noun(harm.kind, t), &from, &to),
             false => harms::cured(harm.kind, t).to_owned(),
         };
-        match (is_of_one, left == 0 && trial.helps == Helps::Partly) {
+        match (is_of_one, trial.helps > if left == 0 { Helps::Fully } else { Helps::Partly }) {
             (true, _) => t.for_one(&text, &self.subject(harm)),
             (_, true) => t.this_seed(&text),
             _ => text,
