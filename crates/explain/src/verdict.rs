@@ -265,7 +265,8 @@ pub fn remarks(
     let unfinished = assessment.unfinished.as_ref();
     let last_state = assessment.last_state.line(unfinished, sentences.lang());
     let last_state = last_state.filter(|_| !assessment.leads_with_last_state());
-    let open = last_state.or_else(|| unfinished.map(|open| headline::unfinished(open, names)));
+    let open = last_state
+        .or_else(|| Some(headline::unfinished(unfinished?, &assessment.last_state, names)));
     let open = open.map(|text| Remark::new(RemarkKind::Unfinished, text));
     let notices =
         assessment.notices.iter().skip(usize::from(assessment.leading_notice().is_some()));

@@ -1452,7 +1452,7 @@ why-difference-unnoticed = Before 0.11 (KIP-101) a follower truncates its log by
 why-difference-unnoticed-by-epochs = A follower truncates its log by leader epochs, and these did not show the difference.
 why-position-kept = The consumer went on from offset { $position }, and never read the records that the new leader had written below that.
 # $start, $key, $value
-why-retention = Retention deleted the records below offset { $start }: { $key } is { $value }.
+why-retention = Retention had deleted the records below offset { $start }: { $key } is { $value }.
 # $replica, $leader, $own-end, $start
 why-behind-log-start = The log of { $replica } ended at offset { $own-end }, and that of { $leader } began only at { $start }. So { $replica } deleted its log and started anew there.
 # $node, $offset
@@ -2257,7 +2257,7 @@ verdict-for-the-rest = for { $length }, from { $from } to the end of the run
 # $length, $count
 verdict-for-often = { $count } times, for { $length } in all
 verdict-for-up-to = for up to { $length }
-verdict-for-up-to-the-end = for up to { $length }, and had not resumed when the run ended
+verdict-for-up-to-the-end = for up to { $length }, and not all had resumed when the run ended
 verdict-for-up-to-in-all = for up to { $length } in all
 # $outage, $count
 verdict-more-producers =
@@ -2308,11 +2308,6 @@ verdict-is-paused =
         [one] { $nodes } is paused
        *[other] { $nodes } are paused
     }
-verdict-link-fails = a link is cut or slow
-verdict-broker-slow = a broker or its disk is slow
-verdict-consumer-slow = a consumer is slow
-verdict-disk-full = a disk is full
-verdict-dir-offline = a log directory is offline until a restart
 verdict-throttled = a throttle keeps a replica behind
 verdict-needs-election = a partition still has no leader, and an unclean election can lose records
 verdict-minimum-too-high = a partition has fewer replicas than min.insync.replicas
@@ -7319,7 +7314,11 @@ row-only-old-leader = { $client } could reach only { $broker }, which had been r
 # $member, $state
 row-member-out = { $member } was { $state } but kept its partitions, so nobody read them.
 # $member, $capacity, $each, $rate
-row-pace = { $member } could handle { $capacity } records a second ({ $each } each), while { $rate } arrived.
+row-pace =
+    { $capacity ->
+        [one] { $member } could handle { $capacity } record a second ({ $each } each), while { $rate } arrived.
+       *[other] { $member } could handle { $capacity } records a second ({ $each } each), while { $rate } arrived.
+    }
 row-retry = Nothing was in the way, and { $client } waited for its next attempt.
 row-until = Until { $end }
 # $key, $length
@@ -7400,6 +7399,10 @@ row-in-partitions =
 row-why = Why: { $harm }
 row-twice = Twice, for { $length } in all.
 row-more-clients = The full answer lists { $count } more.
+# $node, $key, $length
+row-new-in-zookeeper = the session of { $node } expired, which ZooKeeper began anew when it was back ({ $key }, { $length })
+row-committed = the transaction was committed
+row-aborted = the transaction was aborted
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -7484,7 +7487,7 @@ remedy-prevents = that prevents it
 remedy-reduces = that reduces { $what } from { $before } to { $after }
 remedy-the-loss = the loss
 remedy-the-failures = the failed writes
-remedy-the-wait = the wait of writes
+remedy-the-wait = the time without writes
 remedy-the-slowdown = the time of slow writes
 remedy-the-backlog = the number of records that wait long
 remedy-the-records = the harm
@@ -7534,7 +7537,7 @@ remedy-none-aborted-read = no aborted record is read then
 remedy-ends-as-decided = each transaction ends as its producer decided then
 remedy-goes-through = the producer's transactions go through then
 remedy-none-missing = no input is missing from the output then
-remedy-the-wait-of-reads = the wait of reads
+remedy-the-wait-of-reads = the time without reads
 remedy-the-wait-of-commits = the time without commits
 remedy-the-wait-for-a-leader = the time without a leader
 remedy-the-skips = the skipped records
@@ -7575,7 +7578,12 @@ last-slow =
         [one] { $nodes } is still slow
        *[other] { $nodes } are still slow
     }
-last-bad-disk = a disk of { $nodes } is still out of use
+# $nodes, $count
+last-bad-disk =
+    { $count ->
+        [one] a disk of { $nodes } is still out of use
+       *[other] disks of { $nodes } are still out of use
+    }
 # $partitions, $count
 last-no-leader =
     { $count ->
@@ -7655,7 +7663,7 @@ luck-button = Show that run
 
 ## What absorbed a fault in a run without harm
 
-absorbed-no-replica = { $nodes } had no replica of your topics.
+absorbed-no-replica = { $nodes } had no replica of your topics at that time.
 absorbed-in-sync =
     { $count ->
         [one] { $count } replica stayed in sync

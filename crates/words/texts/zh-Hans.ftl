@@ -1135,7 +1135,7 @@ why-throttled = { $rate }/s 的限流拖慢了 { $broker }。
 why-difference-unnoticed = 0.11（KIP-101）之前，follower 只按偏移量截断日志，因此不会发现 leader 在相同位置有不同的消息。
 why-difference-unnoticed-by-epochs = follower 按 leader epoch 截断日志，而 leader epoch 没有反映出这处差异。
 why-position-kept = 消费者从偏移量 { $position } 继续读取，没有读到新 leader 在此之前写入的消息。
-why-retention = 保留策略删除了偏移量 { $start } 之前的消息：{ $key } 为 { $value }。
+why-retention = 保留策略已删除偏移量 { $start } 之前的消息：{ $key } 为 { $value }。
 why-behind-log-start = { $replica } 的 LEO 为 { $own-end }，而 { $leader } 的日志从偏移量 { $start } 才开始。因此 { $replica } 删除了自己的日志，从那里重新开始。
 why-started-anew = { $node } 不属于消费者组，没有保留位置，因此从偏移量 { $offset } 重新开始。
 why-died-with-producer = { $node } 当时仍在等待响应。缓冲区中的消息已不存在；已发出的消息可能在日志中。
@@ -1561,7 +1561,7 @@ verdict-read-outage-in = 消费者 { $name } 读不到 { $partitions } 已写入
 verdict-for-the-rest = { $length }（{ $from } 至运行结束）
 verdict-for-often = { $length }（共 { $count } 次）
 verdict-for-up-to = ，最长 { $length }
-verdict-for-up-to-the-end = ，最长已达 { $length }，运行结束时仍未恢复
+verdict-for-up-to-the-end = ，最长已达 { $length }，运行结束时仍未全部恢复
 verdict-for-up-to-in-all = ，累计最长 { $length }
 verdict-more-producers = { $outage }；另有 { $count } 个生产者也曾中断
 verdict-more-consumers = { $outage }；另有 { $count } 个消费者也曾中断
@@ -1580,11 +1580,6 @@ verdict-unfinished = 运行在故障中途结束：{ $states }。
 verdict-unrecovered = 运行在故障中途结束：还没有完全恢复。
 verdict-is-down = { $nodes } 离线
 verdict-is-paused = { $nodes } 已暂停
-verdict-link-fails = 有链路被切断或变慢
-verdict-broker-slow = 有 broker 或其磁盘变慢
-verdict-consumer-slow = 有消费者变慢
-verdict-disk-full = 有磁盘已满
-verdict-dir-offline = 有日志目录在重启前一直离线
 verdict-throttled = 有副本因限流而落后
 verdict-needs-election = 有分区仍然没有 leader，而 unclean 选举可能丢失消息
 verdict-minimum-too-high = 有分区的副本数少于 min.insync.replicas
@@ -5271,6 +5266,9 @@ row-in-partitions = { $harm }（涉及 { $count } 个分区，取最长的）
 row-why = 原因：{ $harm }
 row-twice = 共 2 次，合计 { $length }。
 row-more-clients = 完整的回答另列出 { $count } 项。
+row-new-in-zookeeper = { $node } 的会话过期；ZooKeeper 恢复时，会话重新计时（{ $key }，{ $length }）
+row-committed = 事务被提交
+row-aborted = 事务被中止
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -5406,7 +5404,7 @@ luck-button = 查看那次运行
 
 ## What absorbed a fault in a run without harm
 
-absorbed-no-replica = { $nodes } 上没有这些主题的副本。
+absorbed-no-replica = 当时 { $nodes } 上没有这些主题的副本。
 absorbed-in-sync = 仍有 { $count } 个副本保持同步
 absorbed-follower = { $nodes } 只是 follower，{ $rest }。
 absorbed-handover = { $nodes } 先交接了分区才关闭，{ $rest }。

@@ -1135,7 +1135,7 @@ why-throttled = { $rate }/s 的限流拖慢了 { $broker }。
 why-difference-unnoticed = 0.11（KIP-101）之前，follower 只按 offset 截斷日誌，因此不會發現 leader 在相同位置有不同的訊息。
 why-difference-unnoticed-by-epochs = follower 按 leader epoch 截斷日誌，而 leader epoch 沒有反映出這處差異。
 why-position-kept = 消費者從 offset { $position } 繼續讀取，沒有讀到新 leader 在此之前寫入的訊息。
-why-retention = 保留策略刪除了 offset { $start } 之前的訊息：{ $key } 為 { $value }。
+why-retention = 保留策略已刪除 offset { $start } 之前的訊息：{ $key } 為 { $value }。
 why-behind-log-start = { $replica } 的 LEO 為 { $own-end }，而 { $leader } 的日誌從 offset { $start } 才開始。所以 { $replica } 刪除了自己的日誌，從那裡重新開始。
 why-started-anew = { $node } 不屬於消費者群組，沒有保留位置，所以從 offset { $offset } 重新開始。
 why-died-with-producer = { $node } 當時仍在等待回應。緩衝區中的訊息已不存在；已送出的訊息可能在日誌中。
@@ -1561,7 +1561,7 @@ verdict-read-outage-in = 消費者 { $name } 讀不到 { $partitions } 已寫入
 verdict-for-the-rest = { $length }（{ $from } 至執行結束）
 verdict-for-often = { $length }（共 { $count } 次）
 verdict-for-up-to = ，最長 { $length }
-verdict-for-up-to-the-end = ，最長已達 { $length }，執行結束時仍未恢復
+verdict-for-up-to-the-end = ，最長已達 { $length }，執行結束時仍未全部恢復
 verdict-for-up-to-in-all = ，累計最長 { $length }
 verdict-more-producers = { $outage }；另有 { $count } 個生產者也曾中斷
 verdict-more-consumers = { $outage }；另有 { $count } 個消費者也曾中斷
@@ -1580,11 +1580,6 @@ verdict-unfinished = 執行在故障中途結束：{ $states }。
 verdict-unrecovered = 執行在故障中途結束：還沒有完全恢復。
 verdict-is-down = { $nodes } 離線
 verdict-is-paused = { $nodes } 已暫停
-verdict-link-fails = 有鏈路被切斷或變慢
-verdict-broker-slow = 有 broker 或其磁碟變慢
-verdict-consumer-slow = 有消費者變慢
-verdict-disk-full = 有磁碟已滿
-verdict-dir-offline = 有日誌目錄在重新啟動前一直離線
 verdict-throttled = 有副本因限流而落後
 verdict-needs-election = 有 partition 仍然沒有 leader，而 unclean 選舉可能遺失訊息
 verdict-minimum-too-high = 有 partition 的副本數少於 min.insync.replicas
@@ -5271,6 +5266,9 @@ row-in-partitions = { $harm }（涉及 { $count } 個 partition，取最長的�
 row-why = 原因：{ $harm }
 row-twice = 共 2 次，合計 { $length }。
 row-more-clients = 完整的回答另列出 { $count } 項。
+row-new-in-zookeeper = { $node } 的 session 過期；ZooKeeper 恢復時，session 重新計時（{ $key }，{ $length }）
+row-committed = 交易被提交
+row-aborted = 交易被中止
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -5406,7 +5404,7 @@ luck-button = 查看那次執行
 
 ## What absorbed a fault in a run without harm
 
-absorbed-no-replica = { $nodes } 上沒有這些 topic 的副本。
+absorbed-no-replica = 當時 { $nodes } 上沒有這些 topic 的副本。
 absorbed-in-sync = 仍有 { $count } 個副本保持同步
 absorbed-follower = { $nodes } 只是 follower，{ $rest }。
 absorbed-handover = { $nodes } 先交接了 partition 才關閉，{ $rest }。

@@ -3,6 +3,7 @@
 use super::figures::count;
 use super::figures::rough_duration;
 use super::{Names, capital, join, texts};
+use crate::assessment::LastState;
 use crate::assessment::other_follower_reads;
 use crate::assessment::{Assessment, Conclusion, Part};
 use crate::notice::Notice;
@@ -85,7 +86,7 @@ pub(crate) fn part_so_far(assessment: &Assessment, part: Part, lang: Lang) -> St
 }
 
 /// That a run ends in the middle of a failure, and which one.
-pub(crate) fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
+pub(crate) fn unfinished(unfinished: &Unfinished, last: &LastState, names: &Names) -> String {
     let t = highwater_words::texts(names.lang).verdict;
     let state = |text: fn(&VerdictTexts, &str, &str) -> String, wanted: ClientVerb| {
         let node = |repair: &Action| match (repair, wanted) {
@@ -100,17 +101,12 @@ pub(crate) fn unfinished(unfinished: &Unfinished, names: &Names) -> String {
     let down = state(VerdictTexts::is_down, ClientVerb::Start);
     let paused = state(VerdictTexts::is_paused, ClientVerb::Resume);
     let other = |repair: &Action| match repair {
-        Action::HealAll => Some(t.link_fails.to_owned()),
-        Action::SlowDisk(..) | Action::SlowBroker(..) => Some(t.broker_slow.to_owned()),
-        Action::SlowConsumer(..) => Some(t.consumer_slow.to_owned()),
-        Action::FreeDisk { .. } => Some(t.disk_full.to_owned()),
-        Action::Restart { .. } => Some(t.dir_offline.to_owned()),
         Action::Throttle(_) => Some(t.throttled.to_owned()),
         Action::ElectLeaders { .. } => Some(t.needs_election.to_owned()),
         Action::SetTopicConfig { .. } => Some(t.minimum_too_high.to_owned()),
         _ => None,
     };
-    let others = unfinished.repairs.iter().map(other);
+    let others = last.defects(names).into_iter().chain(unfinished.repairs.iter().map(other));
     let states =
         highwater_protocol::order::each_once([down, paused].into_iter().chain(others).flatten());
     match states.is_empty() {

@@ -13,6 +13,13 @@ use crate::assessment::last_state::{Copies, Shortage};
 use crate::figures::list;
 use crate::unfinished::Unfinished;
 
+/// A clause from some names and their number.
+type Clause<'a> = &'a dyn Fn(&str, &str) -> String;
+
+fn of_nodes(nodes: &[NodeId], names: &Names, text: Clause) -> Option<String> {
+    (!nodes.is_empty()).then(|| text(&names.nodes(nodes), &count(nodes.len())))
+}
+
 impl LastState {
     fn names(&self, lang: Lang) -> Option<Names> {
         Some(Names::of(Rc::new(self.roster.as_deref()?.clone()), lang))
@@ -26,7 +33,7 @@ impl LastState {
         let mut sentences = match unfinished {
             Some(unfinished) => {
                 let copies = copies.map(|clause| clause + words.why.full_stop);
-                [headline::unfinished(unfinished, names)].into_iter().chain(copies).collect()
+                [headline::unfinished(unfinished, self, names)].into_iter().chain(copies).collect()
             }
             None => {
                 let isr = self.isr.as_ref().map(|isr| words.last.isr(&list(isr)));
@@ -47,22 +54,24 @@ impl LastState {
     }
 
     fn faults(&self, names: &Names) -> Vec<String> {
-        let words = texts(names.lang);
-        let of_nodes = |nodes: &[NodeId], text: &dyn Fn(&str, &str) -> String| {
-            (!nodes.is_empty()).then(|| text(&names.nodes(nodes), &count(nodes.len())))
-        };
-        let of_links = |links: &[LinkSpec], text: &dyn Fn(&str, &str) -> String| {
+        let t = texts(names.lang).verdict;
+        let down = of_nodes(&self.faults.down, names, &|nodes, many| t.is_down(nodes, many));
+        let paused = of_nodes(&self.faults.paused, names, &|nodes, many| t.is_paused(nodes, many));
+        [down, paused].into_iter().chain(self.defects(names)).flatten().collect()
+    }
+
+    /// The faults that stop no process.
+    pub(super) fn defects(&self, names: &Names) -> [Option<String>; 4] {
+        let t = texts(names.lang).last;
+        let of_links = |links: &[LinkSpec], text: Clause| {
             (!links.is_empty()).then(|| text(&names.links(links), &count(links.len())))
         };
-        let clauses = [
-            of_nodes(&self.faults.down, &|nodes, many| words.verdict.is_down(nodes, many)),
-            of_nodes(&self.faults.paused, &|nodes, many| words.verdict.is_paused(nodes, many)),
-            of_nodes(&self.faults.slow, &|nodes, many| words.last.slow(nodes, many)),
-            of_nodes(&self.faults.bad_disks, &|nodes, _| words.last.bad_disk(nodes)),
-            of_links(&self.faults.cut, &|links, many| words.last.cut(links, many)),
-            of_links(&self.faults.slow_links, &|links, many| words.last.slow_link(links, many)),
-        ];
-        clauses.into_iter().flatten().collect()
+        [
+            of_nodes(&self.faults.slow, names, &|nodes, many| t.slow(nodes, many)),
+            of_nodes(&self.faults.bad_disks, names, &|nodes, many| t.bad_disk(nodes, many)),
+            of_links(&self.faults.cut, &|links, many| t.cut(links, many)),
+            of_links(&self.faults.slow_links, &|links, many| t.slow_link(links, many)),
+        ]
     }
 
     fn clause_on(&self, copies: &Copies, names: &Names) -> String {

@@ -130,6 +130,12 @@ fn ends(run: &Run, waited: &Waited, until: &Until, end: Time) -> bool {
         Until::Elected(leader, isr) => became(&|it| {
             it.leader == Some(*leader) && isr.as_ref().is_none_or(|isr| has_isr(it, isr))
         }),
+        Until::Decided(how) => {
+            let mut all = run.history().producers.iter().flat_map(|it| &it.transactions);
+            all.any(|it| {
+                it.ended.is_some_and(|it| it.1 == *how && (before..=after).contains(&it.0))
+            })
+        }
         Until::Leaderless => became(&|it| it.leader.is_none()),
         Until::Isr(isr) => became(&|it| has_isr(it, isr)),
         Until::Open => end == run.now(),

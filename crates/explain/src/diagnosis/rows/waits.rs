@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
+use highwater_protocol::{Micros, NodeId, PartitionId, Time, order, transaction};
 use highwater_sim::ledger::harms::{Figure, Harm, Impact, Kind};
 use highwater_sim::ledger::{Interval, clipped, merged, total, without};
 use highwater_sim::waits::{Ending, Outage, Phase, Wait, WaitKind, Waiter};
@@ -45,6 +45,8 @@ pub enum Until {
     /// With the ISR, if that changed too.
     Elected(NodeId, Option<Vec<NodeId>>),
     Leaderless,
+    /// The application committed or aborted the open transaction.
+    Decided(transaction::Ending),
     Isr(Vec<NodeId>),
     /// The run ended first.
     Open,
@@ -195,12 +197,15 @@ impl Why<'_> {
         let cause = match &phase.ending {
             Ending::Open => return vec![Until::Open],
             Ending::Timeout(wait) if wait.kind == WaitKind::ControllerElection => None,
+            // That was only the last of many pauses.
+            Ending::Timeout(wait) if wait.kind == WaitKind::Backoff => None,
             // A client's next attempt brings no replica back.
             Ending::Timeout(wait) if wait.kind.is_attempt() && lacks_replicas => None,
             Ending::Timeout(wait) => Some(Until::Timer(timer(wait))),
             Ending::Action(index) => self.request(*index).or_else(|| self.repair(phase)),
             Ending::Progress => self.running(phase).or_else(|| self.repair(phase)),
         };
+        let cause = cause.or_else(|| self.end_of_open_transaction(phase, block));
         cause.into_iter().chain(self.decided(phase, block)).collect()
     }
 
@@ -257,6 +262,16 @@ impl Why<'_> {
             .or(is_healed.then_some(Until::Healed))
             .or(recovered.map(Until::Recovered))
             .or(is_freed.then_some(Until::Freed))
+    }
+
+    fn end_of_open_transaction(&self, phase: &Phase, block: &Block) -> Option<Until> {
+        use transaction::Ending::{Aborted, Committed};
+        let open = block.rule().filter(|wait| wait.kind == WaitKind::OpenTransaction)?;
+        let writer = &self.run().history().producers[self.run().producer_index(open.peer()?)?];
+        let ends = writer.transactions.iter().filter_map(|span| span.ended);
+        let mut ends = ends.filter(|(_, how)| matches!(how, Committed | Aborted));
+        let then = ends.find(|(time, _)| phase.to.since(*time) <= BEFORE && *time > phase.seen);
+        then.filter(|(time, _)| *time <= phase.to + AFTER).map(|(_, how)| Until::Decided(how))
     }
 
     /// The brokers of a chain that finished their start at the phase's end.

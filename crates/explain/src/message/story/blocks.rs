@@ -1,6 +1,7 @@
 //! The wording of each rule that blocks, and of each end of a wait.
 
 use highwater_protocol::message::Assignment;
+use highwater_protocol::transaction::Ending;
 use highwater_protocol::{Acks, Micros, NodeId, PartitionId, Time};
 
 use highwater_sim::ledger::harms::Kind;
@@ -285,6 +286,8 @@ impl StoryWriter<'_> {
             Until::Request(index) => t.request(&self.action(*index)),
             Until::Elected(leader, None) => t.elected(&names.node(*leader)),
             Until::Elected(leader, Some(isr)) => t.elected_with(&names.node(*leader), &list(isr)),
+            Until::Decided(Ending::Committed) => t.committed.to_owned(),
+            Until::Decided(_) => t.aborted.to_owned(),
             Until::Leaderless => t.leaderless.to_owned(),
             Until::Isr(isr) => t.isr_became(&list(isr)),
             Until::Open => t.run_ended.to_owned(),
@@ -302,6 +305,7 @@ impl StoryWriter<'_> {
                 t.its_session(key, length)
             }
             BrokerSession | MemberSession => t.session(whom, key, length),
+            NewBrokerSession if !self.why.features().kraft => t.new_in_zookeeper(whom, key, length),
             NewBrokerSession => t.new_session(whom, key, length),
             OldMemberSession => t.old_session(key, length),
             TransactionEnd => t.transaction_timed_out(key, length),
