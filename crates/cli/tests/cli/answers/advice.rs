@@ -151,7 +151,7 @@ fn a_change_that_spares_one_producer_states_the_gain_of_that_one() {
         producer web topic=a rate=5/s\nproducer till topic=b rate=5/s
         at 5s crash broker 1 for 25s\nat 5s slow broker 2 <-> broker 3 latency=40s\nrun 60s";
     let answer = advice(script).0;
-    for gain in answer.split("reduces the wait of writes from ").skip(1) {
+    for gain in answer.split("reduces the time without writes from ").skip(1) {
         let (before, rest) = gain.split_once(" to ").unwrap();
         assert!(!rest.starts_with(before), "{answer}");
     }
@@ -175,4 +175,14 @@ fn the_backlogs_of_two_groups_are_not_added_up() {
     let line = verdict(&script).0;
     let waited = line.split("fell behind: ").nth(1).unwrap().split(' ').next().unwrap();
     advice(&script).says(&[&format!("from {waited} to")]);
+}
+
+#[test]
+fn a_layout_comes_before_the_cure_of_a_disk() {
+    let script = "brokers 1..3
+        topic t replicas=[1,2,3] min.insync.replicas=3
+        producer p rate=10/s delivery.timeout.ms=20s request.timeout.ms=5s
+        at 15s fill disk of broker 3
+        run 70s";
+    first(script).says(&["min.insync.replicas=2"]);
 }

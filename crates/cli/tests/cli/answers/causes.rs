@@ -165,7 +165,7 @@ fn a_skip_is_explained_by_what_came_before_it() {
         let rows = all.split("fell behind").next().unwrap().lines().filter(|it| it.contains(words));
         Vec::from_iter(rows.filter_map(|row| seconds(row.trim())))
     };
-    let (deletions, resets) = (times("Retention deleted"), times("was not in the log"));
+    let (deletions, resets) = (times("Retention had deleted"), times("was not in the log"));
     assert!(resets.len() > 1 && deletions.len() == resets.len(), "{all}");
     assert!(deletions.iter().zip(&resets).flat_map(|(a, b)| [a, b]).is_sorted(), "{all}");
 }

@@ -103,10 +103,16 @@ fn each_large_phase_has_its_step() {
 #[test]
 fn the_first_advice_comes_from_any_part_of_the_reason() {
     for (name, first) in [
-        ("zookeeper-away", "Restore the connection to ZooKeeper. That reduces the wait of writes"),
+        (
+            "zookeeper-away",
+            "Restore the connection to ZooKeeper. That reduces the time without writes",
+        ),
         ("minimum-raised", "⚠ Set min.insync.replicas=2"),
         ("retired-too-early", "Stop the old brokers only after the reassignment has finished"),
-        ("consumer-killed", "Set group.instance.id=s0. That reduces the wait of reads from 44.9"),
+        (
+            "consumer-killed",
+            "Set group.instance.id=s0. That reduces the time without reads from 44.9",
+        ),
         ("static-deploy", "This is a healthy deploy"),
         ("sarama", "Allow unlimited retries (Producer.Retry.Max)"),
         ("two-controllers-down", "Run five controllers"),
@@ -218,7 +224,7 @@ fn a_harm_is_not_called_normal_if_a_part_of_it_is_not() {
         at 6s cut broker 4 <-> broker 2 for 45s
         at 14s power-loss broker 3 for 25s
         run 70s";
-    ask("advise", script).lacks("normal").piece(1).says(&["the link", "the wait of writes"]);
+    ask("advise", script).lacks("normal").piece(1).says(&["the link", "the time without writes"]);
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn a_write_to_zookeeper_holds_the_partition() {
         producer p acks=1 rate=8/s
         at 5s cut broker 2 <-> zookeeper for 35s
         run 50s";
-    ask("why --all", script).says(&["replica.lag.time.max.ms", "partition's lock"]);
+    ask("why --all", script).says(&["writing another ISR to ZooKeeper", "partition's lock"]);
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn a_new_member_begins_a_rebalance() {
         at 12s crash consumer b
         run 70s",
     );
-    ask("why --all", script).says(&["Consumer c had joined", "Consumer a had given t/0 up"]);
+    ask("why --all", script).says(&["Consumer c had joined", "rebalance waited for consumer b"]);
 }
 
 #[test]
@@ -128,7 +128,7 @@ fn zookeeper_gives_new_sessions_after_a_restart() {
         at 4s crash zookeeper for 15s
         at 8s crash broker 1
         run 60s";
-    ask("why", script).says(&["began anew when it took over"]).lacks("last heartbeat");
+    ask("why", script).says(&["which ZooKeeper began anew"]).lacks("last heartbeat");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_cut_off_member_changes_no_leader_and_is_removed() {
         run 80s",
     );
     ask("why --all", script)
-        .says(&["stayed leader", "had removed consumer a after session.timeout.ms"]);
+        .says(&["couldn't reach the leader", "had removed consumer a after session.timeout.ms"]);
 }
 
 #[test]
@@ -223,7 +223,8 @@ fn a_new_process_registers_before_the_next_check() {
         producer p rate=8/s
         at 15s crash broker 3 for 5s
         run 35s";
-    ask("why --all", script).says(&["broker.session.timeout.ms (9 s) ran out", "could register"]);
+    ask("why --all", script)
+        .says(&["broker.session.timeout.ms (9 s) ran out at 23.8 s.", "refused to register"]);
 }
 
 #[test]
@@ -245,8 +246,11 @@ fn a_deposed_leader_holds_the_producer_until_its_timeout() {
         at 6s cut broker 1 <-> controller
         run 60s",
     );
-    ask("why --all", script)
-        .says(&["session of broker 1 expired", "request.timeout.ms (30 s) ran out"]);
+    ask("why --all", script).says(&[
+        "request.timeout.ms (30 s) ran out",
+        "Broker 2 became the leader",
+        "without a heartbeat",
+    ]);
 }
 
 #[test]
@@ -257,7 +261,7 @@ fn a_reassignment_that_ends_an_outage_is_its_remedy() {
         at 5s crash broker 2
         at 35s reassign t/0 [1,3]
         run 50s";
-    ask("why --all", script).says(&["Then the administrator ran"]).lacks("no smaller without");
+    ask("why --all", script).says(&["Until the administrator ran"]).lacks("no smaller without");
 }
 
 #[test]

@@ -129,3 +129,55 @@ fn only_waits_for_the_same_broker_share_a_row() {
         "Twice, for 6 s in all.",
     ]);
 }
+
+#[test]
+fn a_restarted_consumer_is_not_down() {
+    why("restart-without-coordinator")
+        .lacks("is down")
+        .lacks("repeated instead of 0")
+        .says(&["The only replica of __consumer_offsets", "Give __consumer_offsets 3 replicas"]);
+}
+
+#[test]
+fn the_end_of_a_run_names_each_defect_and_claims_no_more() {
+    why("failed-then-full").says(&[
+        "Writes to 2 partitions stopped for up to 60 s, and not all had resumed",
+        "broker 3 is down and disks of brokers 2 and 3 are still out of use",
+    ]);
+    why("target-dies").says(&["Bring broker 4 back"]);
+}
+
+#[test]
+fn a_backlog_is_blamed_on_the_slow_member() {
+    why("one-slow-member").says(&["\nConsumer m1 ", "3 s"]).lacks("m2 takes");
+}
+
+#[test]
+fn a_lost_majority_names_a_cut_too() {
+    why("cut-then-paused").says(&["No majority", "Controller 2 was paused", "could not reach"]);
+}
+
+#[test]
+fn a_gain_that_other_seeds_lack_says_so() {
+    why("site-without-power").says(&["third site", "with this seed"]);
+}
+
+#[test]
+fn a_broker_that_was_elected_without_power_is_not_the_one_whose_log_counts() {
+    why("elected-without-power").says(&["Then broker 3 became leader"]).lacks("roker 2 became");
+}
+
+#[test]
+fn records_that_only_a_former_leader_has_are_no_copies() {
+    why("unclean-and-away").says(&["600 records of docs/0 have only one copy"]);
+}
+
+#[test]
+fn records_that_went_with_one_disk_have_one_reason() {
+    why("lowered-then-wiped").says(&["\nBroker 1 lost them with its disk. Then broker 1 became"]);
+}
+
+#[test]
+fn one_pause_does_not_end_a_long_wait() {
+    why("retries-at-old-leader").says(&["backed off"]).lacks("Until retry.backoff.ms");
+}

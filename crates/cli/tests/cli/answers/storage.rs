@@ -16,7 +16,7 @@ fn disks_fill_up_one_after_another() {
         "on broker 3",
     ]);
     assert_eq!(super::cause(script, "writes")["settings"][0]["key"], "disk.size");
-    ask("advise", script).says(&["Set retention.bytes", "Set disk.size"]);
+    ask("advise", script).says(&["Set disk.size", "Set retention.bytes"]);
     ask("render -o -", script).says(&["down, disk full"]);
     ask("render --view cluster --partition orders/0 --at 20s -o -", script)
         .says(&["disk full", "disk 91%"]);
@@ -26,7 +26,7 @@ fn disks_fill_up_one_after_another() {
 fn a_run_that_ends_with_full_disks_says_how_to_go_on() {
     verdict(&on_three("cluster disk.size=5kB\nproducer p rate=10/s\nrun 90s")).says(&[
         "No acknowledged record was lost",
-        "a disk is full",
+        "still out of use",
         "free disk of broker 1",
         "start broker 1",
     ]);

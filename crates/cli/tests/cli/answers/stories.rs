@@ -24,8 +24,8 @@ fn a_dead_leader_is_kept_for_its_session() {
     );
     ask("why --all", script).says(&[
         "was down",
+        "Broker 2 was elected",
         "broker.session.timeout.ms (9 s) ran out",
-        "Broker 2 became leader",
     ]);
     let report: Value = serde_json::from_str(&ask("why --json", script).0).unwrap();
     let first = ["client", "partition", "from_us", "to_us", "wait", "setting"]
@@ -80,7 +80,7 @@ fn so_does_one_that_is_elected_after_a_split() {
     );
     ask("why --all", script).says(&[
         "No majority",
-        "healed",
+        "the link was repaired",
         "a whole new session",
         "broker.session.timeout.ms (9 s) ran out",
     ]);
@@ -210,8 +210,8 @@ fn a_cut_follower_lags_out() {
     );
     ask("why --all", script).says(&[
         "replica.lag.time.max.ms (30 s) ran out",
-        "next check",
         "became [1, 3]",
+        "next check",
     ]);
 }
 

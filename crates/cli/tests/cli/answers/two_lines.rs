@@ -144,7 +144,7 @@ fn examples_say_nothing_misleading() {
     example("why", "high-watermark-after-election").begins("Consumer early got nothing");
     example("why", "sync-vs-async").line(1).says(&["2 with acks=0"]).lacks("acknowledged");
     ask("why --all", earlier("defaults").unwrap())
-        .says(&["Broker 3 was paused.", "Then broker 3 resumed."]);
+        .says(&["broker 3, was paused.", "Until broker 3 resumed."]);
     example("why", "unclean-by-default").lacks("(3 s)");
     example("advise", "zombie-producer").begins("Producer old got PRODUCER_FENCED");
 }
@@ -275,8 +275,10 @@ fn a_marker_has_its_outcome() {
             at 12s {end} transaction p\nrun 20s"
         ))
     };
-    ask("why --all", &script("abort")).says(&["The transaction was aborted, and its marker"]);
-    ask("why --all", &script("commit")).says(&["The transaction's marker"]).lacks("was aborted");
+    ask("why --all", &script("abort")).says(&["Until the transaction was aborted"]);
+    ask("why --all", &script("commit"))
+        .says(&["Until the transaction was committed"])
+        .lacks("was aborted");
 }
 
 #[test]
