@@ -27,8 +27,7 @@ impl Sentences {
     /// `restart` of a client or a controller takes it down, and starts it at the same instant.
     fn is_restart(&self, similar: &[Fault]) -> bool {
         let is_broker = |node| self.names.log_dirs.iter().any(|(broker, _)| *broker == node);
-        let [fault] = similar else { return false };
-        fault.until == Some(fault.time) && !fault.kind.node().is_some_and(is_broker)
+        similar.iter().all(|it| it.until == Some(it.time) && !it.kind.node().is_some_and(is_broker))
     }
 
     /// Faults that are alike, without their time: `brokers 2 and 3 were paused`.
