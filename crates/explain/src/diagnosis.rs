@@ -160,7 +160,7 @@ impl Diagnosis {
         };
         let (share, whole) = match kind {
             Kind::Lost => (
-                sum(&|it| it.loss().is_like(&first.loss())),
+                sum(&|it| it.loss().includes(&first.loss())),
                 self.assessment.scorecards().amount(kind),
             ),
             Kind::Skipped | Kind::Repeated => {

@@ -60,11 +60,11 @@ pub(crate) enum Sequel {
 }
 
 impl Loss {
-    /// Whether the same happened to the records, whyever no other copy saved them.
-    pub(crate) fn is_like(&self, other: &Loss) -> bool {
+    /// Whether its records had the other loss too, whatever became of their further copies.
+    pub(crate) fn includes(&self, other: &Loss) -> bool {
         match (self, other) {
             (Loss::Copies { how, nodes, .. }, Loss::Copies { how: same, nodes: others, .. }) => {
-                (how, nodes) == (same, others)
+                how == same && others.iter().all(|node| nodes.contains(node))
             }
             _ => self == other,
         }
@@ -72,18 +72,21 @@ impl Loss {
 }
 
 impl Diagnosis {
-    /// The loss of a cause, as far as it holds for all records that were lost alike.
+    /// The loss of a cause, as far as it holds for all records that had it.
     pub(crate) fn common_loss(&self, cause: &RootCause) -> Loss {
         let own = cause.loss();
+        let Loss::Copies { how, nodes, then } = own.clone() else { return own };
         let counted = self.causes(Some(Kind::Lost)).iter().filter(|it| it.amount > 0);
-        let others = counted.map(RootCause::loss).filter(|it| it.is_like(&own) && *it != own);
-        let others = Vec::from_iter(others);
-        let (Loss::Copies { how, nodes, .. }, false) = (own.clone(), others.is_empty()) else {
-            return own;
-        };
-        let is_elected = |it: &Loss| matches!(it, Loss::Copies { then: Sequel::Elected(_), .. });
-        let elected = [own].into_iter().chain(others).find(is_elected);
-        elected.unwrap_or(Loss::Copies { how, nodes, then: Sequel::None })
+        let alike = counted.map(RootCause::loss).filter(|it| it.includes(&own));
+        let sequels = alike.filter_map(|it| match it {
+            Loss::Copies { then, .. } => Some(then),
+            _ => None,
+        });
+        let mut all = order::each_once([then].into_iter().chain(sequels));
+        if all.len() > 1 {
+            all.retain(|it| matches!(it, Sequel::Elected(_)));
+        }
+        Loss::Copies { how, nodes, then: all.into_iter().next().unwrap_or(Sequel::None) }
     }
 }
 

@@ -69,15 +69,21 @@ fn election(
         });
         let unclean = before.is_some_and(|before| state.is_elected_uncleanly(before));
         let this = Election { fact: *fact, time: *time, leader, leader_epoch: epoch, unclean };
-        let has_served = |won: &Election| {
-            let states = history.broker(won.leader).map_or(&[][..], |it| &it.states);
-            let then = states.partition_point(|(since, ..)| *since <= won.time).saturating_sub(1);
-            let mut later = states[then..].iter().take_while(|(since, ..)| since < time);
-            later.any(|(_, process, _)| *process != Process::Down)
-        };
-        found = if has { None } else { found.filter(has_served).or(Some(this)) };
+        let has_led = |won: &Election| has_run_as_leader(history, partition, won);
+        found = if has { None } else { found.filter(has_led).or(Some(this)) };
     }
     found
+}
+
+/// The controller can elect a broker that is down, as long as its session lasts.
+fn has_run_as_leader(history: &History, partition: &PartitionHistory, won: &Election) -> bool {
+    let mut later = partition.changes[partition.changes_until(won.time).len()..].iter();
+    let replaced = later.find(|(.., change)| change.registration.leader != Some(won.leader));
+    let until = replaced.map_or(Time::NEVER, |(time, ..)| *time);
+    let states = history.broker(won.leader).map_or(&[][..], |broker| &broker.states);
+    let first = states.partition_point(|(since, ..)| *since <= won.time).saturating_sub(1);
+    let mut meanwhile = states[first..].iter().take_while(|(since, ..)| *since < until);
+    meanwhile.any(|(_, process, _)| *process != Process::Down)
 }
 
 fn end_at(replica: &ReplicaHistory, time: Time) -> Offset {

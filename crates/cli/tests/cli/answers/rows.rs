@@ -164,7 +164,9 @@ fn a_gain_that_other_seeds_lack_says_so() {
 
 #[test]
 fn a_broker_that_was_elected_without_power_is_not_the_one_whose_log_counts() {
-    why("elected-without-power").says(&["Then broker 3 became leader"]).lacks("roker 2 became");
+    why("elected-without-power")
+        .says(&["Then broker 3 became leader", "52 s", "Broker 3 became leader"])
+        .lacks("roker 2 became");
 }
 
 #[test]
@@ -180,4 +182,13 @@ fn records_that_went_with_one_disk_have_one_reason() {
 #[test]
 fn one_pause_does_not_end_a_long_wait() {
     why("retries-at-old-leader").says(&["backed off"]).lacks("Until retry.backoff.ms");
+}
+
+#[test]
+fn clients_that_restart_together_have_not_just_shut_down() {
+    let script = super::on_three(
+        "producer p rate=5/s\nconsumer a\nconsumer b
+        at 10s restart consumer a\nat 10s restart consumer b\nrun 20s",
+    );
+    ask("why", &script).says(&["restarted"]).lacks("shut down");
 }
