@@ -57,7 +57,7 @@ pub struct Skip {
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum SkipCause {
-    /// The group had processed other records at these offsets, and didn't notice the truncation.
+    /// The group had passed other records at these offsets, and didn't notice the truncation.
     Replaced,
     /// Retention had deleted the records at its position.
     Retention,
@@ -223,6 +223,10 @@ impl Accounts<'_> {
         for batch in records
             .filter(|batch| batch.kind.is_data() && batch.leader_epoch <= reading.leader_epoch)
         {
+            // Below the group's start, a later epoch is that of records written after a truncation.
+            let is_new =
+                reading.passes.first().is_some_and(|it| it.leader_epoch < batch.leader_epoch);
+            let from = if is_new { 0 } else { from };
             let offsets = (batch.base_offset.max(from), batch.next_offset().min(reading.position));
             insert(&mut passed, batch.leader_epoch, offsets);
         }
@@ -233,7 +237,8 @@ impl Accounts<'_> {
         };
         let skipped = offsets_of(&passed.without(processed).without(&self.aborted(partition)))
             .without(&reading.passed_over);
-        let unseen = skipped.without(&offsets_of(processed));
+        let before_start = ValueRuns::of(0, from.unsigned_abs());
+        let unseen = skipped.without(&offsets_of(processed)).without(&before_start);
         for (offsets, is_replaced) in [(skipped.without(&unseen), true), (unseen, false)] {
             for range in Offsets::of(partition, &offsets).map_or(Vec::new(), |all| all.ranges) {
                 let (time, start) = reading.passing(range.1);

@@ -19,7 +19,7 @@ fn an_election_that_changes_nothing_is_not_blamed() {
     for script in scripts.iter().map(String::as_str).chain([ONLY_REPLICA_WIPED]) {
         ask("why", script).lacks("unclean");
         ask("run", script).lacks("allows unclean").says(&[
-            "Group workers skipped 205 records.",
+            "Group workers skipped 206 records.",
             "The only replica, on broker 2, was emptied.",
             "auto.offset.reset=latest",
         ]);
