@@ -96,14 +96,15 @@ impl Lab {
             }
         }
         let (before, after) = (self.before(), outcome.cards.clone());
-        let costs_records = after.as_deref().is_some_and(|after| {
-            Price::new(harm, &before, after).lost + GroupPrice::new(&before, after).skipped > 0
-        });
+        let costs = |after: &Scorecards| {
+            (Price::new(harm, &before, after).lost > 0, GroupPrice::new(&before, after).skipped > 0)
+        };
+        let (loses, skips) = after.as_deref().map(costs).unwrap_or_default();
         let burdens = changes.iter().map(|change| change.burden(&self.schedule));
         let mut trial = Trial {
             script: self.offered(&changes, &fixed, &outcome).await,
             helps: Helps::Not,
-            weakens_durability: outcome.weakens_durability || costs_records,
+            weakens_durability: outcome.weakens_durability || loses,
             burden: burdens.max().unwrap_or(Burden::Nothing),
             accidents: Vec::new(),
             changes,
@@ -112,6 +113,8 @@ impl Lab {
         if outcome.unrestarted <= original.unrestarted {
             self.judge(harm, &fixed, &mut trial).await;
         }
+        trial.weakens_durability |=
+            skips && !trial.accidents.contains(&Measure::Harm(Kind::Skipped));
         Some(trial)
     }
 
@@ -137,7 +140,7 @@ impl Lab {
         if trial.changes.iter().any(|change| matches!(change, Change::Reassign { .. })) {
             return;
         }
-        // With another placement, a much shorter outage has another obstacle.
+        // With another placement, a much shorter outage has another cause.
         let least = if harm.kind.is_time() { harm.amount(&before) / 2 } else { 0 };
         for step in 1..=SHIFTS.len() {
             if trial.helps == Helps::Not {

@@ -255,12 +255,15 @@ impl AdviceWriter<'_> {
         let what = capital(self.order(&trial.changes) + words.why.full_stop);
         let Some(after) = &trial.after else { return what };
         let gain = self.gain(all, advice, trial, after);
-        let effect = match self.loss(advice, trial, after) {
-            Some(price) => t.but(&gain, &price),
+        let price = self.loss(advice, trial, after);
+        let effect = match &price {
+            Some(price) => t.but(&gain, price),
             None => gain,
         };
         let has_risk = matches!(trial.burden, Burden::Timing | Burden::NeedsAll | Burden::Flushes)
-            || matches!(trial.changes[0].setting().0, "disk.size" | "retention.bytes");
+            || matches!(trial.changes[0].setting().0, "disk.size" | "retention.bytes")
+            // The price can be that of a new default.
+            || price.is_some() && matches!(trial.changes[0], Change::Measure(Measure::Upgrade(..)));
         let risk = trial.changes[0].cost(words.advice).filter(|_| has_risk).unwrap_or(match trial
             .burden
         {

@@ -1,7 +1,7 @@
 //! The remedies that change what an operator does.
 
 use highwater_protocol::metadata::ConfigKey;
-use highwater_protocol::{Micros, NodeId, Time};
+use highwater_protocol::{Micros, NodeId, Time, order};
 use highwater_scenario::Names;
 use highwater_scenario::ast::Ids;
 use highwater_sim::Action;
@@ -134,19 +134,26 @@ impl Remedies<'_> {
             .find(|(time, _, own)| *time > stop.time && own.registration.isr.contains(&missing));
         // Without the stop, the other broker may take a little longer.
         let delay = back.map(|(time, ..)| reaction_to(*time).since(stop.time));
-        let own = [Some(stop.action), self.repair_of(&stop)].into_iter().flatten();
+        let hurried = self.diagnosis.waits.iter().filter_map(|it| it.wait.as_ref()?.hurried);
+        let again = hurried.filter(|(it, other)| *other == missing && it.time > stop.time);
+        let stops = order::each_once([stop].into_iter().chain(again.map(|(it, _)| it)));
         let actions = &self.schedule().actions;
-        let at = |index| if index == stop.action { stop.time } else { actions[index as usize].at };
-        let later = own.clone().filter_map(|index| Some(self.moved(index, at(index) + delay?)));
+        let times = stops.iter().flat_map(|stop| {
+            let end = self.repair_of(stop).map(|index| (index, actions[index as usize].at));
+            [(stop.action, stop.time)].into_iter().chain(end)
+        });
+        let own = times.clone().map(|(index, _)| index);
+        let later = times.filter_map(|(index, at)| Some(self.moved(index, at + delay?)));
         // The other steps of a rolling restart stay at the times that they had.
         let mut others = self.restarts();
         let is_step =
             |it: &Fault| matches!(actions[it.action as usize].action, Action::Restart { .. });
-        others.retain(|(it, _)| *it != stop && is_step(it));
+        others.retain(|(it, _)| !stops.contains(it) && is_step(it));
         let kept = others.iter().map(|(other, _)| self.moved(other.action, other.time));
         let with = later.chain(kept).collect();
         let without = own.chain(others.iter().map(|(other, _)| other.action)).collect();
-        let conduct = Conduct::Postpone(self.who(stop.kind.node()?), self.who(missing));
+        let nodes = order::distinct(stops.iter().filter_map(|stop| stop.kind.node()));
+        let conduct = Conduct::Postpone(self.named(|names| names.nodes(&nodes)), self.who(missing));
         Some(self.rewritten(conduct, without, with))
     }
 

@@ -47,6 +47,7 @@ impl Remedies<'_> {
             }
             Rule::Hurried => [self.wait_for_isr(cause), vec![self.lower_minimum(cause)]].concat(),
             Rule::TooFew => vec![
+                self.faster_copying(cause),
                 self.eligible_replicas(cause),
                 self.one_at_a_time(cause),
                 self.spread(cause),

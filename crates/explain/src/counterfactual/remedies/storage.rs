@@ -36,6 +36,18 @@ impl Remedies<'_> {
         all
     }
 
+    /// If a throttle has kept the replicas out of sync that a partition lacks.
+    pub(super) fn faster_copying(&self, cause: &RootCause) -> Edit {
+        let run = self.why.run();
+        let held = run.history().holdups.iter().find(|(time, _, event)| {
+            matches!(event, Event::Throttled { .. })
+                && event.partition() == cause.partition
+                && cause.wait.as_ref().is_some_and(|wait| *time < wait.when.1)
+        });
+        let edits = held.map(|&(_, broker, event)| settings_against(run, broker, event));
+        edits.into_iter().flatten().flatten().next().unwrap_or_default()
+    }
+
     /// What an operator does about what has held a broker up.
     fn by_hand(&self, time: Time, broker: NodeId, event: Event) -> Option<Edit> {
         let run = self.why.run();
