@@ -1963,7 +1963,7 @@ advice-lag-cost = { " " }Shorter delays then take a follower out of the ISR.
 advice-request-cost = { " " }Requests that are only slow then time out too.
 advice-retention-cost = { " " }Logs then need more disk space, and a lag can grow unnoticed.
 advice-patience-cost = { " " }The application then hears of a failure later.
-advice-upgrade-cost = { " " }It takes an upgrade of brokers and clients, which changes defaults too.
+advice-upgrade-cost = { " " }An upgrade of brokers and clients changes defaults too.
 advice-downgrade-cost = { " " }That release lacks later fixes, and a cluster can't always go back to it.
 advice-third-site = move controller { $controller } to a third site
 advice-third-site-cost = { " " }It takes a machine in a third site.
@@ -7403,6 +7403,7 @@ row-more-clients = The full answer lists { $count } more.
 row-new-in-zookeeper = the session of { $node } expired, which ZooKeeper began anew when it was back ({ $key }, { $length })
 row-committed = the transaction was committed
 row-aborted = the transaction was aborted
+row-outside-outages = { $harm } outside of outages
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -7696,6 +7697,7 @@ absorbed-no-change = { $fault }, but no leader and no ISR changed.
 absorbed-nobody-waited = { $fault }, but that held nobody up.
 absorbed-too-short = { $fault }, but that was over before any session expired.
 absorbed-no-transaction = { $fault }, but left no transaction open.
+absorbed-planned = { $fault }, and a planned stop counts as no outage.
 
 ## Terms that the page explains: how texts spell each, its sentence, and the anchor of its section in the article.
 

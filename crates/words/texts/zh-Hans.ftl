@@ -5269,6 +5269,7 @@ row-more-clients = 完整的回答另列出 { $count } 项。
 row-new-in-zookeeper = { $node } 的会话过期；ZooKeeper 恢复时，会话重新计时（{ $key }，{ $length }）
 row-committed = 事务被提交
 row-aborted = 事务被中止
+row-outside-outages = 中断之外还有 { $harm }
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -5419,6 +5420,7 @@ absorbed-no-change = { $fault }，但 leader 和 ISR 都没有变化。
 absorbed-nobody-waited = { $fault }，但没有客户端因此受阻。
 absorbed-too-short = { $fault }，但在会话过期之前就恢复了。
 absorbed-no-transaction = { $fault }，但没有留下未结束的事务。
+absorbed-planned = { $fault }；计划内的停止不算中断。
 
 term-read-more = 在文章中了解更多
 term-unclean = unclean 选举

@@ -5269,6 +5269,7 @@ row-more-clients = 完整的回答另列出 { $count } 項。
 row-new-in-zookeeper = { $node } 的 session 過期；ZooKeeper 恢復時，session 重新計時（{ $key }，{ $length }）
 row-committed = 交易被提交
 row-aborted = 交易被中止
+row-outside-outages = 中斷之外還有 { $harm }
 
 ## The short advice: what to do, what that achieves, and its price
 
@@ -5419,6 +5420,7 @@ absorbed-no-change = { $fault }，但 leader 和 ISR 都沒有變化。
 absorbed-nobody-waited = { $fault }，但沒有用戶端因此受阻。
 absorbed-too-short = { $fault }，但在 session 過期之前就恢復了。
 absorbed-no-transaction = { $fault }，但沒有留下未結束的交易。
+absorbed-planned = { $fault }；計畫內的停止不算中斷。
 
 term-read-more = 在文章中了解更多
 term-unclean = unclean 選舉

@@ -79,7 +79,9 @@ pub(super) fn commits(writer: &StoryWriter, cause: &RootCause) -> Words {
 pub(super) fn pace(writer: &StoryWriter, cause: &RootCause) -> Words {
     let group = cause.evidence.subject.as_ref()?.what.group()?;
     let slowed = cause.evidence.fault(|kind| matches!(kind, FaultKind::SlowConsumer(..)));
-    let reason = slowed.map(Reason::from).or_else(|| cause.reason.clone());
+    // Its usual pace isn't to blame for what has piled up in a stall.
+    let usual = cause.reason.clone().filter(|_| writer.harms().get(Kind::Idle).is_none());
+    let reason = slowed.map(Reason::from).or(usual);
     let reason = too_slow(writer, group).or_else(|| Some(writer.sentences.reason(&reason?)))?;
     Some([reason].into_iter().chain(writer.idle_members(group)).collect())
 }

@@ -69,9 +69,9 @@ impl StoryWriter<'_> {
                 self.closed(self.sentences.faults(&distinct[..1]))
             }
             Absorber::Planned if self.has_left_silently(nodes[0], faults[0].time) => {
-                join(&t.nobody_waited(fault), self.reasons().static_member)
+                join(&t.planned(fault), self.reasons().static_member)
             }
-            Absorber::Planned => t.nobody_waited(fault),
+            Absorber::Planned => t.planned(fault),
         }
     }
 

@@ -29,6 +29,14 @@ struct Seen {
     is_open: bool,
     /// How many partitions had outages, if the others went on meanwhile.
     partitions: Option<usize>,
+    /// Whether it leaves out the records that waited in an outage.
+    omits_outages: bool,
+}
+
+impl Seen {
+    fn new(kind: Kind, amount: u64) -> Seen {
+        Seen { kind, amount, is_open: false, partitions: None, omits_outages: false }
+    }
 }
 
 impl StoryWriter<'_> {
@@ -47,8 +55,10 @@ impl StoryWriter<'_> {
         // No client has seen this yet. A missing leader counts only as far as clients waited.
         let diverged = harms.impacts.iter().filter(|impact| impact.kind == Kind::Diverged);
         let diverged = diverged.filter_map(|impact| {
-            let seen = Seen { kind: impact.kind, amount: 0, is_open: false, partitions: None };
-            Some((self.names().partition(impact.partition?).to_owned(), vec![seen]))
+            Some((
+                self.names().partition(impact.partition?).to_owned(),
+                vec![Seen::new(impact.kind, 0)],
+            ))
         });
         let mut all: Vec<(String, Vec<Seen>)> = Vec::new();
         let is_one_client = alike.iter().map(|(cards, _)| cards.len()).sum::<usize>() <= 1;
@@ -77,7 +87,7 @@ impl StoryWriter<'_> {
     }
 
     fn seen(&self, card: &Scorecard, kind: Kind, amount: u64) -> Option<Seen> {
-        let mut seen = Seen { kind, amount, is_open: false, partitions: None };
+        let mut seen = Seen::new(kind, amount);
         let parts = self.harms().get(kind)?.parts.iter().filter(|part| part.of == card.index);
         match kind {
             Kind::Writes | Kind::Reads | Kind::Idle => {
@@ -87,6 +97,7 @@ impl StoryWriter<'_> {
                 seen.partitions = outages.exceed_whole(worst).then_some(outages.partitions.len());
                 seen.is_open = card.outages.is_open;
             }
+            Kind::Behind | Kind::Lagging => seen.omits_outages = card.outages.time > Micros::ZERO,
             // Repeats are no harm if the group's output has each input once.
             Kind::Repeated if card.processed.written > 0 && card.processed.written_again == 0 => {
                 return None;
@@ -103,7 +114,7 @@ impl StoryWriter<'_> {
         Some(seen)
     }
 
-    fn saw(&self, Seen { kind, amount, is_open, partitions }: Seen) -> String {
+    fn saw(&self, Seen { kind, amount, is_open, partitions, omits_outages }: Seen) -> String {
         let t = self.texts();
         let amount = match kind.is_time() {
             true if is_open => t.at_least(&rough_duration(Micros(amount))),
@@ -111,6 +122,7 @@ impl StoryWriter<'_> {
             false => count(amount),
         };
         let said = by_kind::saw(self.sentences.lang(), kind.name(), &amount);
+        let said = if omits_outages { t.outside_outages(&said) } else { said };
         partitions.map_or(said.clone(), |many| t.in_partitions(&said, &count(many)))
     }
 
