@@ -186,3 +186,34 @@ fn a_layout_comes_before_the_cure_of_a_disk() {
         run 70s";
     first(script).says(&["min.insync.replicas=2"]);
 }
+
+#[test]
+fn every_hurried_restart_is_put_off() {
+    let script = super::diagnosis::script("two-hurried-restarts");
+    first(&script).says(&["Stop brokers 1 and 2 only when broker 3 is back", "to 8 s"]);
+}
+
+#[test]
+fn a_throttle_that_left_no_spare_replica_is_raised() {
+    first(&super::diagnosis::script("throttled-then-down")).says(&["Raise the throttle"]);
+}
+
+#[test]
+fn flushing_weakens_no_durability() {
+    let answer = ask("advise", &super::diagnosis::script("log-starts-anew"));
+    answer.says(&["flush.messages=1"]).lacks("Weaker durability");
+}
+
+#[test]
+fn the_price_of_an_upgrade_can_be_that_of_a_default() {
+    let script = "kafka 0.10
+        brokers 1..2
+        topic t replicas=[1,2]
+        producer p acks=all rate=10/s
+        at 10s stop broker 2
+        at 25s crash broker 1
+        at 35s start broker 2
+        at 55s start broker 1
+        run 90s";
+    ask("advise", script).says(&["Kafka 0.11", "The logs agree then, but", "changes defaults too"]);
+}

@@ -192,3 +192,21 @@ fn clients_that_restart_together_have_not_just_shut_down() {
     );
     ask("why", &script).says(&["restarted"]).lacks("shut down");
 }
+
+#[test]
+fn records_that_were_read_late_are_those_beside_a_stall() {
+    why("member-dies-with-work").says(&["stalled for 42.9 s", "59 records read late outside of"]);
+    ask("why --all", &script("member-dies-with-work")).lacks("takes 10 ms");
+}
+
+#[test]
+fn new_records_below_the_start_of_a_group_are_skipped_too() {
+    why("log-starts-anew").says(&["1,261 records skipped"]);
+}
+
+#[test]
+fn a_planned_stop_is_not_said_to_hold_nobody_up() {
+    let script =
+        "producer p rate=5/s\nconsumer c group.id=g\nat 10s stop consumer c for 15s\nrun 40s";
+    ask("why", &super::on_three(script)).says(&["counts as no outage"]).lacks("nobody");
+}
