@@ -85,6 +85,24 @@ test("a script that is emptied key by key keeps its name", async ({ page, url })
   assert.equal(await page.title(), "Mine · Highwater");
 });
 
+test("a reload keeps an edit if the address follows it while the server is asked", async ({ page, url }) => {
+  await open(page, url + link(named("early")));
+  await page.waitForFunction(() => location.hash.startsWith("#d1:"));
+  await (await editor(page)).press("ControlOrMeta+End");
+  const scriptOf = (address) => new URL(address).hash.split("&")[0];
+  const old = scriptOf(page.url());
+  const followed = page.waitForEvent("request", (request) => request.url().endsWith("?followed"));
+  await page.route(url, (route) => followed.then(() => route.continue()));
+  // A page that is about to go can't be asked, so it tells.
+  await page.evaluate((old) => {
+    navigation.addEventListener("currententrychange", () => location.hash.split("&")[0] !== old && fetch("?followed"));
+  }, old);
+  await page.keyboard.insertText("# more");
+  await page.reload();
+  await ready(page);
+  assert.match(await script(page), /# more/);
+});
+
 test("a reload keeps what is being typed in Share", async ({ page, url }) => {
   await open(page, url + link(named("told")));
   await use(page, ui.shareTitle).fill("My title");

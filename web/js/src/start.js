@@ -1,4 +1,5 @@
 // The script in index.html. It starts the page, whose program calls what is listed here.
+import "./start/reload.js";
 import "./start/composing.js";
 import { catchFiles, textOf } from "./start/brought.js";
 import { copyText, reserve } from "./start/clipboard.js";
