@@ -196,10 +196,12 @@ fn the_program_gets_the_addresses_and_signals_and_its_failure_counts() {
 fn a_topic_that_the_script_lacks_is_named() {
     let folder = Folder::with("a.hw", "topic orders\n");
     let cluster = Cluster::start(&folder, &["a.hw"]);
+    let (status, answer) = cluster.post("elect preferred order/0");
+    assert!(status == 409 && answer.contains("had no effect"), "{status}: {answer}");
     // Metadata, version 0, for the topic `order`.
     assert!(cluster.responds(1, b"\0\0\0\x15\0\x03\0\0\0\0\0\x07\xff\xff\0\0\0\x01\0\x05order"));
-    let (status, answer) = cluster.post("elect preferred order/0");
-    assert!(status == 409 && answer.contains("had no effect"), "{answer}");
+    // The topic is created after that response. Each line lets a millisecond pass.
+    assert!((0..1_000).any(|_| cluster.post("elect preferred order/0").0 == 200));
     let (_, told) = cluster.end();
     assert!(told.contains("aren't in the script: order.\n"), "{told}");
 }
