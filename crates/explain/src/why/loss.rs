@@ -333,7 +333,8 @@ impl Why<'_> {
         let Some(first) = records.runs.first() else { return Vec::new() };
         let places = first.place.iter().chain(first.copies.iter().map(|copy| &copy.place));
         let times = places.filter_map(|place| Some((place.appended?.0, place.offset))).collect();
-        let mut reasons = vec![Reason::new(Because::AppendedTwice { times })];
+        let written = first.place.and_then(|place| place.appended).unwrap_or(first.produced);
+        let mut reasons = vec![Reason::new(Because::AppendedTwice { times }).when(written.0)];
         let retry = first.copies.first().and_then(|copy| copy.retry);
         if let (Some(retry), Some(partition)) = (retry, first.partition)
             && let Some(Fact { time, .. }) = self.run.fact(retry)
