@@ -5,7 +5,6 @@ mod absorption;
 mod blame;
 mod losses;
 mod normal;
-
 mod phases;
 mod records;
 mod remedies;
@@ -14,12 +13,11 @@ mod rule;
 mod waits;
 
 pub(crate) use absorption::{Absorber, Absorption};
+pub use blame::WaitCause;
 use highwater_sim::pause::pause;
 pub(crate) use losses::{Loss, Sequel};
 pub use normal::Normal;
 pub(crate) use normal::NormalWait;
-
-pub use blame::WaitCause;
 pub use phases::{Holdup, OutagePhase};
 pub(crate) use records::Evidence;
 pub use remedies::Remedy;

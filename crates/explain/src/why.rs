@@ -51,7 +51,6 @@ pub(crate) use crate::faults::Faults;
 pub(crate) use crate::settings::ConfigChanges;
 pub use lives::{Stage, StageKind};
 pub(crate) use look::Change;
-
 pub use phases::ToldPhase;
 
 use crate::Assessment;

@@ -342,7 +342,8 @@ impl AdviceWriter<'_> {
             true => t.reduces(harms::noun(harm.kind, t), &from, &to),
             false => harms::cured(harm.kind, t).to_owned(),
         };
-        match (is_of_one, trial.helps > if left == 0 { Helps::Fully } else { Helps::Partly }) {
+        let with_this_seed = if left == 0 { Helps::Fully } else { Helps::Partly };
+        match (is_of_one, trial.helps > with_this_seed) {
             (true, _) => t.for_one(&text, &self.subject(harm)),
             (_, true) => t.this_seed(&text),
             _ => text,

@@ -97,12 +97,6 @@ pub(super) fn is_session(wait: &Wait) -> bool {
     matches!(wait.kind, BrokerSession | NewBrokerSession | MemberSession | OldMemberSession)
 }
 
-/// The partition that a wait is about. It can be a coordinator's, or one that writes queue behind.
-fn partition_of(wait: Option<&Wait>, phase: &Phase) -> Option<PartitionId> {
-    let before = phase.chain.iter().take_while(|it| Some(*it) != wait);
-    before.chain(wait).filter_map(|wait| wait.partition).last()
-}
-
 impl Why<'_> {
     /// `None` for a row that is no wait. Its amount is the row's length.
     pub(super) fn cause_of_row(&self, kind: Kind, row: &Row) -> Option<RootCause> {
@@ -113,7 +107,7 @@ impl Why<'_> {
             Some((rule, wait)) => (rule, Some(wait)),
             None => (Rule::Unlisted, None),
         };
-        let id = partition_of(wait, phase).unwrap_or(outage.partition);
+        let id = phase.partition_of(wait).unwrap_or(outage.partition);
         let phases = waited.phases.iter().filter(|_| wait.is_some());
         let mut faults = Vec::from_iter(phases.flat_map(|(_, it)| self.faults_of_phase(it, id)));
         // The chain ends at ZooKeeper, which knows of no controller, and doesn't say why.

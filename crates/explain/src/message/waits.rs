@@ -4,7 +4,6 @@ use highwater_protocol::{ErrorCode, Micros, NodeId, PartitionId, order};
 use highwater_scenario::libraries::Library;
 use highwater_sim::ledger::Interval;
 use highwater_sim::waits::{Ending, Phase, Timeout, Wait, WaitKind, Waiter};
-
 use highwater_words::{StoryTexts, by_kind, count};
 
 use super::figures::{duration, list, rough_duration, rough_instant};
@@ -199,7 +198,6 @@ impl Sentences {
             Read | Joined | Left | Expelled => names.nodes(nodes),
             _ => writers(nodes),
         };
-
         let values = [who, whom, setting.unwrap_or_default(), count(stage.records)];
         capital(by_kind::stage(
             self.lang(),

@@ -78,7 +78,6 @@ pub struct Stage {
     pub kind: StageKind,
     pub node: NodeId,
     pub others: Vec<NodeId>,
-
     pub setting: Option<Setting>,
     pub error: Option<ErrorCode>,
     pub when: Span,
@@ -88,6 +87,10 @@ pub struct Stage {
 impl Stage {
     pub(super) fn new(kind: StageKind, node: NodeId, when: Span) -> Stage {
         Stage { kind, node, others: Vec::new(), setting: None, error: None, when, records: 0 }
+    }
+
+    pub(super) fn at(kind: StageKind, node: NodeId, time: Time) -> Stage {
+        Stage::new(kind, node, (time, time))
     }
 
     /// Whether it says that a replica's copy no longer counts.
@@ -264,7 +267,7 @@ impl Why<'_> {
 
     /// Who read records, how their transaction ended, and where they were removed.
     fn afterlife(&self, producer: usize, records: &RecordRun) -> Vec<Stage> {
-        let at = |kind, node, time| Stage::new(kind, node, (time, time));
+        let at = Stage::at;
         let read = |(consumer, when): &(u16, Span)| {
             Stage::new(StageKind::Read, self.run.consumer_node((*consumer).into()), *when)
         };
@@ -396,7 +399,7 @@ impl Why<'_> {
 
     /// A producer's retry, with the client's or the leader's timeout if one ran out.
     fn retry(&self, node: NodeId, time: Time, error: ErrorCode) -> Stage {
-        let stage = |kind| Stage::new(kind, node, (time, time));
+        let stage = |kind| Stage::at(kind, node, time);
         let of_client = Setting::of_producer(self.run, node, "request.timeout.ms", |config| {
             Value::Duration(config.request_timeout_ms)
         });

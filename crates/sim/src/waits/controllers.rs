@@ -13,8 +13,7 @@ impl Chain<'_> {
             let wait = Wait::new(WaitKind::Controller, only).on(&[only]);
             return (!self.through(wait, |chain| chain.stopped(only))).then_some(only);
         }
-        let up = Vec::from_iter(voters.iter().copied().filter(|it| self.running(*it).is_some()));
-        let running = || up.iter().copied();
+        let running = || voters.iter().copied().filter(|voter| self.running(*voter).is_some());
         let has_majority = |own: &NodeId| {
             2 * running().filter(|other| self.cut(*other, *own).is_none()).count() > voters.len()
         };
@@ -24,13 +23,14 @@ impl Chain<'_> {
             return active;
         }
         let Some(first) = able.first() else {
+            let running = Vec::from_iter(running());
             self.add(Wait::new(WaitKind::Quorum, only).with(voters.len() as u64));
             for voter in voters {
                 self.stopped(*voter);
             }
-            for voter in running() {
-                for other in running().filter(|other| *other > voter) {
-                    self.add(self.cut(voter, other));
+            for voter in &running {
+                for other in running.iter().filter(|other| *other > voter) {
+                    self.add(self.cut(*voter, *other));
                 }
             }
             return None;

@@ -1,6 +1,6 @@
 //! From the chains that a replay sees to a few phases without a gap.
 
-use highwater_protocol::{Micros, Time};
+use highwater_protocol::{Micros, PartitionId, Time};
 
 use super::{Wait, WaitKind};
 
@@ -63,6 +63,13 @@ impl Phase {
     pub fn setting(&self) -> Option<&'static str> {
         let Ending::Timeout(wait) = &self.ending else { return None };
         wait.setting()
+    }
+
+    /// The last partition that the chain names up to a wait, or else in all. It can be a
+    /// coordinator's, or one that writes queue behind.
+    pub fn partition_of(&self, wait: Option<&Wait>) -> Option<PartitionId> {
+        let before = self.chain.iter().take_while(|it| Some(*it) != wait);
+        before.chain(wait).filter_map(|wait| wait.partition).last()
     }
 
     pub fn has_same_obstacles(&self, other: &Phase) -> bool {

@@ -1,14 +1,10 @@
 //! What set a group's wait off. A partition's elections and changes have rows of their own.
 
 use highwater_protocol::group::Departure;
-use highwater_protocol::{Event, NodeId, Time};
+use highwater_protocol::{Event, Time};
 use highwater_sim::waits::{Wait, WaitKind};
 
 use crate::why::{Setting, Stage, StageKind, Value, Why};
-
-fn stage(kind: StageKind, node: NodeId, time: Time) -> Stage {
-    Stage::new(kind, node, (time, time))
-}
 
 impl Why<'_> {
     pub(super) fn origin(&self, wait: &Wait, seen: Time) -> Option<Stage> {
@@ -26,7 +22,7 @@ impl Why<'_> {
         let since = wait.timeout?.since;
         let mut own = self.events((since, since)).filter(|(_, _, node, _)| *node == wait.node);
         own.any(|(.., event)| matches!(event, Event::CoordinatorLoaded { .. }))
-            .then(|| stage(StageKind::Loaded, wait.node, since))
+            .then(|| Stage::at(StageKind::Loaded, wait.node, since))
     }
 
     fn start_of_rebalance(&self, wait: &Wait, seen: Time) -> Option<Stage> {
@@ -35,10 +31,10 @@ impl Why<'_> {
         let (_, start, ..) = self.events((Time::ZERO, seen)).rfind(|fact| is_start(fact.3))?;
         self.events((start, start)).find_map(|(.., event)| match event {
             Event::MemberJoined { group, member } if group == own => {
-                Some(stage(StageKind::Joined, member, start))
+                Some(Stage::at(StageKind::Joined, member, start))
             }
             Event::MemberRemoved { group, member, why: Departure::Left } if group == own => {
-                Some(stage(StageKind::Left, member, start))
+                Some(Stage::at(StageKind::Left, member, start))
             }
             _ => None,
         })
@@ -54,6 +50,6 @@ impl Why<'_> {
         let setting = Setting::of_consumer(self.run, member, "session.timeout.ms", |own| {
             Value::Duration(own.session_timeout_ms)
         });
-        Some(Stage { setting, ..stage(StageKind::Expelled, member, time) })
+        Some(Stage { setting, ..Stage::at(StageKind::Expelled, member, time) })
     }
 }
