@@ -18,6 +18,7 @@ use highwater_protocol::group::GroupId;
 use highwater_protocol::metadata::PartitionRegistration;
 pub use highwater_protocol::wait::{Timeout, Wait, WaitKind};
 use highwater_protocol::{Acks, NodeId, PartitionId, Time};
+pub use links::SLOW_MESSAGE;
 pub use phases::{Ending, Phase};
 pub use replay::{Outage, Replay};
 

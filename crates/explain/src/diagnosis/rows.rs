@@ -7,6 +7,7 @@ mod records;
 mod waits;
 
 pub use block::{Block, Blocker, Stay};
+pub(super) use waits::OUTAGES_MAX;
 pub use waits::{Until, Waited};
 
 use std::cmp::Reverse;

@@ -7,12 +7,9 @@ use highwater_protocol::order;
 use highwater_sim::ledger::harms::{Harm, Kind};
 use highwater_sim::waits::{Outage, Wait, WaitKind};
 
-use super::rows::Row;
+use super::rows::{OUTAGES_MAX, Row};
 use super::{RootCause, Rule};
 use crate::why::{FaultKind, StageKind, Why};
-
-/// Further outages of a harm are only counted.
-const OUTAGES_MAX: usize = 400;
 
 /// Causes that are equal in this have the same remedies.
 type Likeness = (Rule, Option<WaitKind>, Option<Discriminant<FaultKind>>);

@@ -250,3 +250,14 @@ fn every_row_is_true_of_its_run() {
     for_generated(script, 2, rows);
     for_generated(scripts::with_roles, 10, rows);
 }
+
+#[test]
+fn rows_hold_in_scripts_that_have_shown_errors() {
+    // Two outages that no partition has whole; a link that is slowed just after a wait began; and a
+    // client that is cut off from all brokers but one without power.
+    let seeds = [920_128, 920_134, 920_175, 920_314];
+    let (_, wrong) = super::examine(script, &seeds, &|text, claims| {
+        rows(&Case::new(text.to_owned()), claims);
+    });
+    assert!(wrong.is_empty(), "{}", super::listed(&wrong));
+}

@@ -7,7 +7,7 @@ use crate::world::queue::Payload;
 use crate::{Direction, Process};
 
 /// A message that takes less is no obstacle.
-const SLOW_MESSAGE: Micros = Micros::from_millis(10);
+pub const SLOW_MESSAGE: Micros = Micros::from_millis(10);
 
 impl Chain<'_> {
     /// Why a node doesn't serve, if it doesn't.

@@ -210,3 +210,38 @@ fn a_planned_stop_is_not_said_to_hold_nobody_up() {
         "producer p rate=5/s\nconsumer c group.id=g\nat 10s stop consumer c for 15s\nrun 40s";
     ask("why", &super::on_three(script)).says(&["counts as no outage"]).lacks("nobody");
 }
+
+#[test]
+fn a_paused_broker_that_crashes_has_not_resumed() {
+    let script = super::on_three(
+        "producer p rate=10/s\nat 5s pause broker 1\nat 6s pause broker 2 for 1800ms
+        at 8s crash broker 1\nrun 30s",
+    );
+    ask("why --all", &script).says(&["broker 1, was paused"]).lacks("roker 1 resumed");
+}
+
+#[test]
+fn a_link_has_its_new_delay_only_once_it_is_slowed() {
+    let script = "kafka 0.8.1\nseed 910135\nbrokers 1..2 replica.lag.time.max.ms=4s
+        topic t partitions=2 replication.factor=2
+        producer p acks=1 rate=22/s\nproducer q acks=all rate=21/s\nnetwork latency=200ms
+        at 13126ms slow broker 2 -> broker 1 latency=751ms for 11803ms\nrun 31s";
+    let all = ask("why --all", script).0;
+    let rows = all.lines().filter(|it| it.contains("a delay of 751 ms") && it.starts_with("  "));
+    let starts = rows.filter_map(|row| row.split_once('–')?.0.rsplit(' ').next()?.parse().ok());
+    let starts: Vec<f64> = starts.collect();
+    assert!(!starts.is_empty() && starts.iter().all(|from| *from >= 13.0), "{all}");
+}
+
+#[test]
+fn each_duplicate_has_its_evidence_beneath_a_row_of_its_time() {
+    let script = super::on_three(
+        "producer p enable.idempotence=false rate=10/s request.timeout.ms=2s
+        at 10s cut broker 1 -> producer p for 3s\nat 40s cut broker 1 -> producer p for 3s
+        run 60s",
+    );
+    let all = ask("why --all", &script).0;
+    let (_, copies) = all.split_once("without idempotence").unwrap();
+    let (early, _) = copies.split_once("\n  40").unwrap();
+    assert!(early.contains("at 10.") && !early.contains("at 40."), "{all}");
+}

@@ -201,9 +201,7 @@ impl Why<'_> {
             })
             .or_else(|| reading.find(|kind| kind == NewLeader).filter(|_| first.is_some()))
             .or(first);
-        let before = phase.chain.iter().take_while(|wait| Some(*wait) != decisive);
-        let named = before.chain(decisive).filter_map(|wait| wait.partition).last();
-        let partition = named.unwrap_or(outage.partition);
+        let partition = phase.partition_of(decisive).unwrap_or(outage.partition);
         reading.said.extend(decisive.filter(|wait| !wait.kind.is_fault()));
         let by = match (decisive, phase.chain.first()) {
             (Some(wait), _) => self.blocker(&mut reading, wait, partition, phase),
@@ -321,7 +319,8 @@ impl Why<'_> {
             fault.is_some_and(|fault| matches!(fault.kind, FaultKind::Cut(_)))
         };
         let mut brokers = self.run().schedule().brokers.iter().map(|spec| spec.id);
-        let is_running = !reading.chain.iter().any(|it| it.node == former && is_out(it.kind));
+        let is_running = !reading.chain.iter().any(|it| it.node == former && is_out(it.kind))
+            && reading.find(|kind| kind == WaitKind::DeadConnection).is_none();
         let stay = match attempt.kind {
             _ if is_running && brokers.all(|it| is_cut_off(it) != (it == former)) => Stay::Confined,
             WaitKind::Sending => Stay::Sending,

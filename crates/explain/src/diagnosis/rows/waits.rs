@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order, transaction};
 use highwater_sim::ledger::harms::{Figure, Harm, Impact, Kind};
 use highwater_sim::ledger::{Interval, clipped, merged, total, without};
-use highwater_sim::waits::{Ending, Outage, Phase, Wait, WaitKind, Waiter};
+use highwater_sim::waits::{Ending, Outage, Phase, SLOW_MESSAGE, Wait, WaitKind, Waiter};
 use highwater_sim::{Action, ActionKind, ActionTarget, Process};
 
 use super::block::is_out;
@@ -13,7 +13,7 @@ use super::{Block, Blocker, Claim, Row};
 use crate::why::{Change, Fault, FaultKind, Why};
 
 /// Further outages of a harm aren't replayed. Their row says that it doesn't know their reason.
-const OUTAGES_MAX: usize = 400;
+pub(in crate::diagnosis) const OUTAGES_MAX: usize = 400;
 /// The change that ends a phase is at most so long before the phase's end, or after it.
 const BEFORE: Micros = Micros::from_millis(400);
 const AFTER: Micros = Micros::from_millis(150);
@@ -79,6 +79,7 @@ pub(crate) fn cover(
         _ => merged(counted.map(|outage| outage.when).collect()),
     };
     order::sort_by_key(&mut outages, |outage| (!is_worst(outage), Reverse(outage.length())));
+    let first = outages.first().copied();
     let mut covering = Vec::new();
     for outage in outages {
         let times = Vec::from_iter(clipped(&open, outage.when));
@@ -86,6 +87,11 @@ pub(crate) fn cover(
             open = without(&open, &[outage.when]);
             covering.push((outage, times));
         }
+    }
+    // A client can get nothing through for longer than any one of its partitions has an outage.
+    let is_whole = impact.is_some_and(|it| matches!(it.figure, Figure::Outages { .. }));
+    if let Some(first) = first.filter(|_| is_whole) {
+        covering.extend(open.into_iter().map(|when| (Outage { when, ..first }, vec![when])));
     }
     covering
 }
@@ -170,25 +176,55 @@ impl Why<'_> {
         Row { times: vec![when], share: total(&[when]).0, claim }
     }
 
-    /// Splits a member's work where the script has changed its pace.
+    /// Splits a phase where the script has changed a member's pace, or the delay of a slow link.
     fn by_pace(&self, phase: Phase) -> Vec<Phase> {
-        let Some(work) = phase.chain.iter().find(|wait| wait.kind == WaitKind::Processing) else {
+        let changes = phase.chain.iter().flat_map(|wait| self.changes_of_pace(wait, &phase));
+        let bounds = order::distinct(changes.chain([phase.from, phase.to]));
+        if bounds.len() <= 2 {
             return vec![phase];
-        };
-        let slowdowns = self.faults().all.iter().filter(
-            |fault| matches!(fault.kind, FaultKind::SlowConsumer(node, _) if node == work.node),
-        );
-        let changes = slowdowns.flat_map(|fault| [Some(fault.time), fault.until]).flatten();
-        let within = changes.filter(|time| phase.from < *time && *time < phase.to);
-        let bounds = order::distinct(within.chain([phase.from, phase.to]));
-        let piece = |&[from, to]: &[Time; 2]| Phase {
-            from,
-            to,
-            chain: phase.chain.clone(),
-            seen: if bounds.len() > 2 { Time(from.0.midpoint(to.0)) } else { phase.seen },
-            ending: if to == phase.to { phase.ending.clone() } else { Ending::Progress },
+        }
+        let piece = |&[from, to]: &[Time; 2]| {
+            let seen = Time(from.0.midpoint(to.0));
+            let mut chain = phase.chain.clone();
+            for wait in &mut chain {
+                wait.number = self.delay_at(wait, seen).map_or(wait.number, |delay| delay.0);
+            }
+            let ending = if to == phase.to { phase.ending.clone() } else { Ending::Progress };
+            Phase { from, to, chain, seen, ending }
         };
         bounds.array_windows().map(piece).collect()
+    }
+
+    fn changes_of_pace(&self, wait: &Wait, phase: &Phase) -> Vec<Time> {
+        let margin = match wait.kind {
+            WaitKind::Processing => Micros::ZERO,
+            // A wait begins and ends a little after its link has changed.
+            WaitKind::SlowLink => BEFORE,
+            _ => return Vec::new(),
+        };
+        let is_its = |fault: &&Fault| match (wait.kind, fault.kind) {
+            (WaitKind::Processing, FaultKind::SlowConsumer(node, _)) => node == wait.node,
+            (WaitKind::SlowLink, FaultKind::Slowed(link, _)) => {
+                wait.peer().is_some_and(|peer| self.faults().joins(&link, wait.node, peer))
+            }
+            _ => false,
+        };
+        let slowdowns = self.faults().all.iter().filter(is_its);
+        let changes = slowdowns.flat_map(|fault| [Some(fault.time), fault.until]).flatten();
+        let within =
+            changes.filter(|time| phase.from + margin < *time && *time + margin < phase.to);
+        // A link that is fast again can still have messages with the old delay on their way.
+        let is_between_delays = |time: &Time| {
+            [Time(time.0 - 1), *time].iter().all(|time| self.delay_at(wait, *time).is_some())
+        };
+        within.filter(|time| wait.kind != WaitKind::SlowLink || is_between_delays(time)).collect()
+    }
+
+    /// `None` unless it is a wait for a link, and that is slow then.
+    fn delay_at(&self, wait: &Wait, time: Time) -> Option<Micros> {
+        let peer = wait.peer().filter(|_| wait.kind == WaitKind::SlowLink)?;
+        let delay = self.run().probe(time, |it| it.link(wait.node, peer).latency);
+        (delay >= SLOW_MESSAGE).then_some(delay)
     }
 
     fn until(&self, phase: &Phase, block: &Block) -> Vec<Until> {
@@ -234,7 +270,12 @@ impl Why<'_> {
         let is_full = phase.chain.iter().any(|wait| wait.kind == WaitKind::DiskFull);
         let mut started = self.started_at(phase.to);
         started.retain(|node| phase.chain.iter().any(|it| it.node == *node && is_out(it.kind)));
-        let resumed = nodes(&|wait, _| wait == WaitKind::Paused)
+        // A crash ends a pause too.
+        let is_last = |kind: FaultKind| {
+            let last = kind.node().and_then(|node| self.faults().last_at(node, phase.to));
+            last.is_some_and(|it| it.kind == kind)
+        };
+        let resumed = nodes(&|wait, fault| wait == WaitKind::Paused && is_last(fault))
             .filter(|_| is_now(&|action| action.kind() == ActionKind::Recovery));
         let is_healed = states.iter().any(|(_, fault)| fault.node().is_none())
             && is_now(&|action| {
