@@ -35,9 +35,10 @@ test("hundreds of scripts stay, and are listed and found", async ({ page, url })
   await rows.first().waitFor();
   assert.equal(await rows.count(), 10);
   await use(page, ui.allScripts).click();
-  assert.equal(await rows.count(), 301);
   await page.waitForSelector(`li:nth-child(11) > ${ui.ownScript}:focus`);
+  assert.equal(await rows.count(), 301);
   await use(page, ui.findScript).fill("t299x");
+  await rows.nth(1).waitFor({ state: "detached" });
   assert.equal(await rows.count(), 1);
   await page.keyboard.press("Enter");
   await page.waitForSelector(`${by("charts")}[data-partition="t299x/0"]`);
