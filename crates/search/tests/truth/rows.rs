@@ -253,9 +253,10 @@ fn every_row_is_true_of_its_run() {
 
 #[test]
 fn rows_hold_in_scripts_that_have_shown_errors() {
-    // Two outages that no partition has whole; a link that is slowed just after a wait began; and a
-    // client that is cut off from all brokers but one without power.
-    let seeds = [920_128, 920_134, 920_175, 920_314];
+    // Two outages that no partition has whole; a link that is slowed just after a wait began; a
+    // client that is cut off from all brokers but one without power; and waits that go on after the
+    // controller has removed a follower from the ISR, or the leader.
+    let seeds = [920_128, 920_134, 920_175, 920_314, 910_357, 940_207];
     let (_, wrong) = super::examine(script, &seeds, &|text, claims| {
         rows(&Case::new(text.to_owned()), claims);
     });

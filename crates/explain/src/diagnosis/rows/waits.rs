@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order, transaction};
 use highwater_sim::ledger::harms::{Figure, Harm, Impact, Kind};
 use highwater_sim::ledger::{Interval, clipped, merged, total, without};
@@ -154,7 +155,7 @@ impl Why<'_> {
             let unknown =
                 Phase { from, to, chain: Vec::new(), seen: from, ending: Ending::Progress };
             let phases = if place < OUTAGES_MAX { self.phases(*outage) } else { vec![unknown] };
-            for phase in phases.into_iter().flat_map(|phase| self.by_pace(phase)) {
+            for phase in phases.into_iter().flat_map(|phase| self.pieces(*outage, phase)) {
                 let own = clipped(times, (phase.from, phase.to));
                 rows.extend(own.map(|when| self.wait_row(*outage, &phase, when)));
             }
@@ -164,7 +165,7 @@ impl Why<'_> {
 
     /// One row for each time in which the same was in the way.
     pub(crate) fn rows_of_outage(&self, outage: Outage) -> Vec<Row> {
-        let phases = self.phases(outage).into_iter().flat_map(|phase| self.by_pace(phase));
+        let phases = self.phases(outage).into_iter().flat_map(|phase| self.pieces(outage, phase));
         continued(phases.map(|it| self.wait_row(outage, &it, (it.from, it.to))).collect())
     }
 
@@ -176,9 +177,12 @@ impl Why<'_> {
         Row { times: vec![when], share: total(&[when]).0, claim }
     }
 
-    /// Splits a phase where the script has changed a member's pace, or the delay of a slow link.
-    fn by_pace(&self, phase: Phase) -> Vec<Phase> {
-        let changes = phase.chain.iter().flat_map(|wait| self.changes_of_pace(wait, &phase));
+    /// Splits a phase where something that its row states has changed.
+    fn pieces(&self, outage: Outage, phase: Phase) -> Vec<Phase> {
+        let changes = phase.chain.iter().flat_map(|wait| {
+            [self.changes_of_pace(wait, &phase), self.changes_of_role(wait, outage, &phase)]
+                .concat()
+        });
         let bounds = order::distinct(changes.chain([phase.from, phase.to]));
         if bounds.len() <= 2 {
             return vec![phase];
@@ -195,6 +199,22 @@ impl Why<'_> {
         bounds.array_windows().map(piece).collect()
     }
 
+    /// When the controller has changed whether a wait is for the leader, or for members of the ISR.
+    fn changes_of_role(&self, wait: &Wait, outage: Outage, phase: &Phase) -> Vec<Time> {
+        let has_role: fn(&Wait, &PartitionRegistration) -> bool = match wait.kind {
+            WaitKind::Followers => |wait, state| wait.peers.iter().all(|it| state.isr.contains(it)),
+            kind if is_out(kind) => |wait, state| state.leader == Some(wait.node),
+            _ => return Vec::new(),
+        };
+        let partition = phase.partition_of(Some(wait)).unwrap_or(outage.partition);
+        self.changes(partition)
+            .filter(|change| phase.from + BEFORE < change.time && change.time + BEFORE < phase.to)
+            .filter(|change| has_role(wait, change.before) != has_role(wait, change.after))
+            .map(|change| change.time)
+            .collect()
+    }
+
+    /// When the script has changed a member's pace, or the delay of a slow link.
     fn changes_of_pace(&self, wait: &Wait, phase: &Phase) -> Vec<Time> {
         let margin = match wait.kind {
             WaitKind::Processing => Micros::ZERO,
