@@ -449,9 +449,14 @@ impl Faults {
         self.of_node(node).rfind(|fault| fault.time <= time).copied()
     }
 
-    pub(crate) fn last_power_loss(&self, node: NodeId, time: Time) -> Option<Fault> {
-        let is_it =
-            |fault: &&Fault| matches!(fault.kind, FaultKind::LostPower(_)) && fault.time <= time;
+    /// A node's last fault of one kind, up to a time.
+    pub(crate) fn last_like(
+        &self,
+        node: NodeId,
+        time: Time,
+        kind: fn(NodeId) -> FaultKind,
+    ) -> Option<Fault> {
+        let is_it = |fault: &&Fault| fault.kind == kind(self.named(node)) && fault.time <= time;
         self.of_node(node).rfind(is_it).copied()
     }
 

@@ -195,10 +195,9 @@ impl Why<'_> {
             Down | Starting if self.halted_without_room(peer, time).is_some() => {
                 self.fault_of(&Wait::new(DiskFull, peer), time)
             }
-            Down | PowerOff | Paused | Starting | OldMemberSession => {
-                self.faults.last_at(peer, time)
-            }
-            DeadConnection => self.faults.last_power_loss(peer, time),
+            Down | PowerOff | Starting | OldMemberSession => self.faults.last_at(peer, time),
+            Paused => self.faults.last_like(peer, time, FaultKind::Paused),
+            DeadConnection => self.faults.last_like(peer, time, FaultKind::LostPower),
             DiskFull | LogDirOffline => {
                 self.disk_failure(peer, time).into_iter().find_map(|reason| match reason.because {
                     Because::Fault(fault) => Some(fault),

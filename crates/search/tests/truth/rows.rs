@@ -253,12 +253,21 @@ fn every_row_is_true_of_its_run() {
 
 #[test]
 fn rows_hold_in_scripts_that_have_shown_errors() {
-    // Two outages that no partition has whole; a link that is slowed just after a wait began; a
-    // client that is cut off from all brokers but one without power; and waits that go on after the
-    // controller has removed a follower from the ISR, or the leader.
-    let seeds = [920_128, 920_134, 920_175, 920_314, 910_357, 940_207];
-    let (_, wrong) = super::examine(script, &seeds, &|text, claims| {
-        rows(&Case::new(text.to_owned()), claims);
-    });
-    assert!(wrong.is_empty(), "{}", super::listed(&wrong));
+    let seeds = [
+        920_129, 920_135, // Outages that no partition has whole.
+        920_176, // A link is slowed just after a wait began.
+        920_315, // A client is cut off from all brokers but one without power.
+        910_357, 940_207, // A wait outlasts a follower's place in the ISR, or the leader.
+        950_200, 953_110, // A follower that is out becomes the leader at the end of a wait.
+        951_481, // A paused broker is told to stop, and to start again.
+        953_759, // A producer is down, and gets nothing through after its start.
+    ];
+    // A script's `seed` line is one more than the generator's.
+    let seeds = seeds.map(|seed| seed - 1);
+    for generator in [script, scripts::with_roles] {
+        let (_, wrong) = super::examine(generator, &seeds, &|text, claims| {
+            rows(&Case::new(text.to_owned()), claims);
+        });
+        assert!(wrong.is_empty(), "{}", super::listed(&wrong));
+    }
 }

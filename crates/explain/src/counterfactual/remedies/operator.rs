@@ -186,7 +186,8 @@ impl Remedies<'_> {
         let stages = cause.evidence.stages.iter().filter(|own| own.kind == StageKind::Unflushed);
         let time = stages.map(|own| own.when.0).max();
         let spared = nodes.iter().skip(1);
-        let spared = spared.filter_map(|node| self.why.faults().last_power_loss(*node, time?));
+        let spared = spared
+            .filter_map(|node| self.why.faults().last_like(*node, time?, FaultKind::LostPower));
         self.rewritten(Conduct::SeparatePower, self.actions_of(&Vec::from_iter(spared)), Vec::new())
     }
 

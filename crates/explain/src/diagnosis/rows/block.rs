@@ -4,6 +4,7 @@ use highwater_protocol::{Micros, NodeId, PartitionId, order};
 use highwater_sim::ledger::harms::owner_at;
 use highwater_sim::waits::{Outage, Phase, Wait, WaitKind};
 
+use super::waits::steady;
 use crate::why::{FaultKind, Why};
 
 /// So many further waits belong to a row. The others are only in its evidence.
@@ -267,7 +268,7 @@ impl Why<'_> {
         phase: &Phase,
     ) -> Blocker {
         use WaitKind::*;
-        let state = self.registration(partition, phase.seen);
+        let state = self.registration(partition, steady(phase));
         let leader = state.and_then(|state| state.leader);
         let is_of_former = matches!(wait.kind, Followers | MinIsr) && Some(wait.node) != leader;
         // A leader that is cut off from the controller can have an ISR of its own.

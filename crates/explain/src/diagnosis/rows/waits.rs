@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order, transaction};
 use highwater_sim::ledger::harms::{Figure, Harm, Impact, Kind};
-use highwater_sim::ledger::{Interval, clipped, merged, total, without};
+use highwater_sim::ledger::{DELAY, Interval, clipped, merged, total, without};
 use highwater_sim::waits::{Ending, Outage, Phase, SLOW_MESSAGE, Wait, WaitKind, Waiter};
 use highwater_sim::{Action, ActionKind, ActionTarget, Process};
 
@@ -91,10 +91,20 @@ pub(crate) fn cover(
     }
     // A client can get nothing through for longer than any one of its partitions has an outage.
     let is_whole = impact.is_some_and(|it| matches!(it.figure, Figure::Outages { .. }));
-    if let Some(first) = first.filter(|_| is_whole) {
+    // After the last record that got through, it takes a moment until the next one is sent.
+    open.retain(|(from, to)| !has_stopped || to.since(*from) > DELAY);
+    if let Some(first) = first.filter(|_| is_whole || has_stopped) {
         covering.extend(open.into_iter().map(|when| (Outage { when, ..first }, vec![when])));
     }
     covering
+}
+
+/// An instant at which a phase's nodes had their roles. A decision near its ends isn't part of it.
+pub(super) fn steady(phase: &Phase) -> Time {
+    if phase.length() <= BEFORE * 2 {
+        return phase.seen;
+    }
+    phase.seen.clamp(phase.from + BEFORE, Time(phase.to.0 - BEFORE.0))
 }
 
 /// The outages of a cover that are replayed.
