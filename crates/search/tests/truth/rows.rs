@@ -261,6 +261,7 @@ fn rows_hold_in_scripts_that_have_shown_errors() {
         950_200, 953_110, // A follower that is out becomes the leader at the end of a wait.
         951_481, // A paused broker is told to stop, and to start again.
         953_759, // A producer is down, and gets nothing through after its start.
+        961_444, // A partition gets a second replica while its only one is out.
     ];
     // A script's `seed` line is one more than the generator's.
     let seeds = seeds.map(|seed| seed - 1);

@@ -209,10 +209,11 @@ impl Why<'_> {
         bounds.array_windows().map(piece).collect()
     }
 
-    /// When the controller has changed whether a wait is for the leader, or for members of the ISR.
+    /// When the controller has changed whether a wait is for the leader, the ISR or all replicas.
     fn changes_of_role(&self, wait: &Wait, outage: Outage, phase: &Phase) -> Vec<Time> {
         let has_role: fn(&Wait, &PartitionRegistration) -> bool = match wait.kind {
             WaitKind::Followers => |wait, state| wait.peers.iter().all(|it| state.isr.contains(it)),
+            WaitKind::EligibleReplica => |wait, state| state.replicas == wait.peers,
             kind if is_out(kind) => |wait, state| state.leader == Some(wait.node),
             _ => return Vec::new(),
         };
