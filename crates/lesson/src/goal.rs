@@ -175,5 +175,10 @@ fn name(measure: Measure) -> fn(&GoalTexts, &str) -> String {
         Measure::Unwritten => GoalTexts::unwritten,
         Measure::LastStableOffset => GoalTexts::last_stable_offset,
         Measure::Rebalances => GoalTexts::rebalances,
+        Measure::WriteOutage => GoalTexts::write_outage,
+        Measure::ReadOutage => GoalTexts::read_outage,
+        Measure::P99Latency => GoalTexts::p99_latency,
+        Measure::MaxLatency => GoalTexts::max_latency,
+        Measure::MaxLag => GoalTexts::max_lag,
     }
 }

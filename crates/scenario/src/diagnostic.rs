@@ -288,6 +288,12 @@ problems! {
     NoBrokerHere: "E0705", t.no_broker_here;
     NoTimeHere: "E0706", t.no_time_here;
     WrongComparison: "E0707", t.wrong_comparison;
+    NeedsTime { words: String }: "E0707", t.needs_time(words);
+    NeedsRecords { words: String }: "E0707", t.needs_records(words);
+    BelowZero: "E0707", t.below_zero;
+    OutageTooShort: "E0707", t.outage_too_short;
+    LimitOfMember { name: String, group: String }: "E0701", t.limit_of_member(name, group);
+    NobodyToLimit { wanted: Thing }: "E0702", t.nobody_to_limit(wanted);
     CheckedAfterEnd { time: String, end: String }: "E0708", t.checked_after_end(time, end);
     UnknownError { name: String, suggestion: Option<String> }: "E0709", t.unknown_error(name);
     NotSeenOfProgram { words: String }: "E0710", t.not_seen_of_program(words);

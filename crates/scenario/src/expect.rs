@@ -2,6 +2,7 @@
 
 mod decisive;
 mod groups;
+mod limits;
 mod logs;
 mod runs;
 
@@ -23,7 +24,8 @@ pub(crate) use runs::{NumberRuns, normalise};
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Observed {
     /// The run stopped before the instant in question, or before a program's losses were decided.
-    /// Or the program hasn't created the topic or partition.
+    /// Or the program hasn't created the topic or partition. Or a limit is undecided, or exceeded
+    /// only by records that have no latency.
     Unknown,
     /// Nobody, or nothing known at that time.
     None,
@@ -65,7 +67,11 @@ pub fn check_with(
     let verdict = |expectation: &Expectation| {
         let check = Check { expectation, run, outcome, program: &ledger.program };
         let is_reached = expectation.at.unwrap_or(run.schedule().end) <= run.now();
-        let observed = if is_reached { check.observe() } else { Observed::Unknown };
+        let observed = match is_reached {
+            true if expectation.measure.takes_limit() => limits::observe(expectation, run, ledger),
+            true => check.observe(),
+            false => Observed::Unknown,
+        };
         let holds = compare(&observed, expectation.comparison, &expectation.value);
         let decisive = if holds || !is_reached { None } else { check.decisive(ledger) };
         Checked {
@@ -81,7 +87,10 @@ pub fn check_with(
 
 /// Whether an expectation held.
 pub fn holds(expectation: &Expectation, run: &Run, outcome: &Outcome) -> bool {
-    let observed = Check { expectation, run, outcome, program: &run.program_ledger() }.observe();
+    let observed = match expectation.measure.takes_limit() {
+        true => limits::observe(expectation, run, &run.ledger()),
+        false => Check { expectation, run, outcome, program: &run.program_ledger() }.observe(),
+    };
     compare(&observed, expectation.comparison, &expectation.value)
 }
 

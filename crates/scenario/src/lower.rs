@@ -4,6 +4,7 @@
 mod actions;
 mod aims;
 mod apply;
+mod bounds;
 mod clients;
 mod cluster;
 mod configs;
@@ -129,6 +130,7 @@ pub(crate) fn lower(script: &Script, text: &str, live_at: Option<Time>, sink: &m
         consumers: lowering.consumers,
         environment: lowering.environment,
         actions,
+        limits: Vec::from_iter(expectations.iter().flat_map(Expectation::limits).copied()),
     };
     configs::drop_idle_settings(&mut schedule);
     let (racks, generation) = (lowering.racks, lowering.generation);

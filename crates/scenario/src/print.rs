@@ -229,7 +229,7 @@ impl Display for Expect {
                 write!(f, "records of group {} {phrase}", subject.value)?;
             }
             None if measure.counts_records_of_groups() => write!(f, "records {phrase}")?,
-            Some(subject) if measure.is_about_groups() => {
+            Some(subject) if measure.is_about_groups() || self.names_group => {
                 write!(f, "{phrase} of group {}", subject.value)?
             }
             Some(subject) if measure.counts_records() => {

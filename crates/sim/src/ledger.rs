@@ -16,6 +16,7 @@ mod groups;
 pub mod harms;
 pub mod health;
 mod latency;
+mod limits;
 mod locations;
 mod losses;
 mod notes;
@@ -41,6 +42,7 @@ pub use delays::{Delay, Delays, SLOWER, SlowPeriod};
 pub(crate) use deletions::Deletions;
 pub use groups::{GroupLedger, Offsets, Repeat, Skip, SkipCause};
 pub use latency::Latency;
+pub use limits::{BREAK, LimitLedger, LimitResult, Measured};
 pub(crate) use notes::{Notes, Removal};
 pub use outages::{Outages, clipped, without};
 pub(crate) use output::OutputLedger;
@@ -80,6 +82,8 @@ pub struct Ledger {
     pub groups: Vec<GroupLedger>,
     /// Empty unless a real program has connected.
     pub program: ProgramLedger,
+    /// In the order of the schedule.
+    pub limits: Vec<LimitLedger>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -91,6 +95,8 @@ pub struct ProducerLedger {
     /// In microseconds, the longest wait for an acknowledgement, by the time of that.
     pub latencies: Timeline,
     pub outages: Outages,
+    /// The same with the series of short outages, which count as slowness.
+    pub stalls: Outages,
     pub delays: Delays,
 }
 
@@ -431,11 +437,19 @@ impl Ledger {
             let (latency, latencies) = latency::of_producer(&sources, index).await;
             let writer =
                 writes::Writer { sources: &sources, producer: index, responses: &responses };
-            let all_outages = writer.outages(&unavailable).await;
-            Availability::add(&mut partitions, &all_outages, spec.config.acks == Acks::All);
-            let (outages, delays) = writer.delays(all_outages).await;
+            let stalls = writer.outages(&unavailable).await;
+            Availability::add(&mut partitions, &stalls, spec.config.acks == Acks::All);
+            let (outages, delays) = writer.delays(&stalls).await;
             let counts = sums::counts(&pieces);
-            producers.push(ProducerLedger { runs, counts, latency, latencies, outages, delays });
+            producers.push(ProducerLedger {
+                runs,
+                counts,
+                latency,
+                latencies,
+                outages,
+                stalls,
+                delays,
+            });
             let is_read = layout.schedule.consumers.iter().any(|reader| reader.topic == spec.topic);
             let is_needed = is_read || spec.config.input.is_some();
             read_pieces.push(if is_needed { pieces } else { Vec::new() });
@@ -451,6 +465,7 @@ impl Ledger {
             (group.outages, group.waits) = groups::waits(&sources, id, supply).await;
         }
         let program = notes.program.as_ref().map(|witness| witness.ledger(&sources, &locations));
-        Ledger { producers, consumers, partitions, groups, program: program.unwrap_or_default() }
+        let program = program.unwrap_or_default();
+        Ledger { producers, consumers, partitions, groups, program, limits: Vec::new() }
     }
 }

@@ -411,7 +411,14 @@ impl Run {
         &self,
         detail: ledger::Detail,
     ) -> std::pin::Pin<Box<dyn Future<Output = Ledger> + '_>> {
-        Box::pin(Ledger::new(&self.layout, &self.world, self.history(), &self.recorder, detail))
+        Box::pin(async move {
+            let Run { layout, world, recorder, .. } = self;
+            let mut ledger = Ledger::new(layout, world, self.history(), recorder, detail).await;
+            for limit in &layout.schedule.limits {
+                ledger.limits.push(self.measure(&ledger, *limit).await);
+            }
+            ledger
+        })
     }
 
     /// The batches that a truncation, a power loss or an empty disk took from a log, each with the

@@ -4,6 +4,7 @@ mod action;
 mod combined;
 mod groups;
 mod internal;
+mod limit;
 mod program;
 mod rack;
 mod repeat;
@@ -13,6 +14,7 @@ mod slowness;
 pub use action::{Action, ActionKind, ActionTarget, Client, ClientVerb};
 pub use combined::CombinedNode;
 pub use groups::Groups;
+pub use limit::{ClientLimit, LimitMeasure};
 pub use program::{ProgramAction, ProgramSpec, Properties, RequestKind, Traffic, Values};
 pub use rack::Rack;
 pub use repeat::Repeat;
@@ -55,6 +57,8 @@ pub struct Schedule {
     pub environment: Environment,
     /// What happens when; ascending by time, the script's order among equals.
     pub actions: Vec<TimedAction>,
+    /// In the order of the script. A line without a subject gives one for each client.
+    pub limits: Vec<ClientLimit>,
 }
 
 impl Schedule {

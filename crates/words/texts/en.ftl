@@ -4480,6 +4480,7 @@ word-next-acks-0 = don't wait for a response
 word-next-records = a count of records: records lost = 0
 word-next-comparison = how the result compares with your value
 word-next-expected = the value that you expect
+word-next-limit = your limit; a run that exceeds it is not green
 word-next-question = your question, in quotes
 word-next-note = your note, in quotes
 word-measure-produced = records that were sent
@@ -4527,6 +4528,11 @@ word-measure-last-stable-offset = the offset up to which transactions have ended
 word-measure-written = inputs that are in a group's output
 word-measure-written-again = inputs that are in the output more than once
 word-measure-unwritten = inputs that never reached the output
+word-measure-write-outage = a producer's longest outage
+word-measure-read-outage = the longest outage of a consumer or a group
+word-measure-p99-latency = the time within which 99% of writes were acknowledged
+word-measure-max-latency = the longest wait for an acknowledgement
+word-measure-max-lag = a group's highest lag during the run
 word-absent-new-broker = adding a broker during a run
 word-instead-new-broker = have it from the start, as in `brokers 1..4`, and give it replicas later: `at 10s reassign orders/0 [1,2,4]`
 word-absent-no-broker = removing a broker from the cluster
@@ -4724,6 +4730,13 @@ problem-needs-broker = the broker is missing here, such as `on broker 2`
 problem-no-broker-here = this is the same on every broker: leave out `on broker`
 problem-no-time-here = this is only known at the end of the run: leave out `at`
 problem-wrong-comparison = this comparison doesn't fit: `<` and `>` compare numbers and times, `include` and `exclude` are for lists and errors
+problem-needs-time = `{ $words }` is a time: write it with its unit, such as 200ms or 15s
+problem-needs-records = `{ $words }` counts records: write a number, such as 500
+problem-below-zero = no run has less than 0: write `<=`
+problem-outage-too-short = only a wait of more than 1 s is an outage: write 1s or more, or limit `max latency`
+# $name, $group
+problem-limit-of-member = `{ $name }` is a member, and its group is measured as a whole: write `of group { $group }`
+problem-nobody-to-limit = the script has no { $thing } to measure
 # $time, $end
 problem-checked-after-end = this can't be checked at { $time }: the run ends at { $end }
 problem-unknown-error = Highwater doesn't know the error `{ $name }`, so it can't check this
@@ -5846,6 +5859,11 @@ goal-unwritten = { $records } missing from the output
 goal-last-stable-offset = The last stable offset of { $subject }
 goal-committed-offset = The committed offset of group { $subject }
 goal-lag = The lag of group { $subject }
+goal-write-outage = The longest write outage of { $subject }
+goal-read-outage = The longest read outage of { $subject }
+goal-p99-latency = The p99 latency of { $subject }
+goal-max-latency = The highest latency of { $subject }
+goal-max-lag = The highest lag of { $subject }
 goal-rebalances = The number of rebalances of group { $subject }
 
 ## The right command for an input

@@ -3322,6 +3322,7 @@ word-next-acks-0 = 不等待响应
 word-next-records = 消息的数量：records lost = 0
 word-next-comparison = 结果与你给的值如何比较
 word-next-expected = 你预期的值
+word-next-limit = 你设的上限；超过它的运行不会显示为绿色
 word-next-question = 你的问题，写在引号里
 word-next-note = 你的旁白，写在引号里
 word-measure-produced = 已发送的消息
@@ -3369,6 +3370,11 @@ word-measure-last-stable-offset = 事务均已结束到的偏移量
 word-measure-written = 已进入消费者组输出的输入消息
 word-measure-written-again = 在输出中出现多次的输入消息
 word-measure-unwritten = 从未进入输出的输入消息
+word-measure-write-outage = 生产者最长的一次中断
+word-measure-read-outage = 消费者或消费者组最长的一次中断
+word-measure-p99-latency = 99% 的写入得到确认所需的时间
+word-measure-max-latency = 等待确认的最长时间
+word-measure-max-lag = 消费者组在运行期间的最大积压
 word-absent-new-broker = 在运行中添加 broker
 word-instead-new-broker = 让它从一开始就存在，如 `brokers 1..4`，之后再给它副本：`at 10s reassign orders/0 [1,2,4]`
 word-absent-no-broker = 从集群中移除 broker
@@ -3532,6 +3538,12 @@ problem-needs-broker = 这里需要写明 broker，例如 `on broker 2`
 problem-no-broker-here = 这个值在每个 broker 上都相同，请去掉 `on broker`
 problem-no-time-here = 这个值在运行结束时才知道，请去掉 `at`
 problem-wrong-comparison = 不能这样比较：`<` 和 `>` 用于数字和时间，`include` 和 `exclude` 用于列表和错误
+problem-needs-time = `{ $words }` 是一段时间，请带上单位，例如 200ms 或 15s
+problem-needs-records = `{ $words }` 是消息的条数，请写数字，例如 500
+problem-below-zero = 任何运行的结果都不会小于 0，请写 `<=`
+problem-outage-too-short = 超过 1 s 的等待才算中断：请写 1s 或更长，或者限制 `max latency`
+problem-limit-of-member = `{ $name }` 是组的成员，而消费者组是整体测量的：请写 `of group { $group }`
+problem-nobody-to-limit = 脚本里没有可以测量的{ $thing }
 problem-checked-after-end = 无法在 { $time } 检查：运行在 { $end } 就结束了
 problem-unknown-error = Highwater 不认识错误 `{ $name }`，因此无法检查
 problem-idempotence-needs-acks-all = 幂等生产者需要 `acks=all`
@@ -4452,6 +4464,11 @@ goal-unwritten = 输出中缺少的消息{ $records }
 goal-last-stable-offset = { $subject } 的最后稳定偏移量
 goal-committed-offset = 消费者组 { $subject } 的已提交偏移量
 goal-lag = 消费者组 { $subject } 的消费延迟
+goal-write-outage = { $subject } 最长的写入中断
+goal-read-outage = { $subject } 最长的读取中断
+goal-p99-latency = { $subject } 的 p99 延迟
+goal-max-latency = { $subject } 的最大延迟
+goal-max-lag = { $subject } 的最大积压
 goal-rebalances = 消费者组 { $subject } 的再均衡次数
 
 signpost-script = { $name } 是脚本。要查看结果，请运行：{ $command }

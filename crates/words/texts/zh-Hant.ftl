@@ -3322,6 +3322,7 @@ word-next-acks-0 = 不等待回應
 word-next-records = 訊息的數量：records lost = 0
 word-next-comparison = 結果與你給的值如何比較
 word-next-expected = 你預期的值
+word-next-limit = 你設的上限；超過它的執行不會顯示為綠色
 word-next-question = 你的問題，寫在引號裡
 word-next-note = 你的旁白，寫在引號裡
 word-measure-produced = 已傳送的訊息
@@ -3369,6 +3370,11 @@ word-measure-last-stable-offset = 交易均已結束到的 offset
 word-measure-written = 已進入消費者群組輸出的輸入訊息
 word-measure-written-again = 在輸出中出現多次的輸入訊息
 word-measure-unwritten = 從未進入輸出的輸入訊息
+word-measure-write-outage = 生產者最長的一次中斷
+word-measure-read-outage = 消費者或消費者群組最長的一次中斷
+word-measure-p99-latency = 99% 的寫入得到確認所需的時間
+word-measure-max-latency = 等待確認的最長時間
+word-measure-max-lag = 消費者群組在執行期間的最大 lag
 word-absent-new-broker = 在執行中新增 broker
 word-instead-new-broker = 讓它從一開始就存在，如 `brokers 1..4`，之後再給它副本：`at 10s reassign orders/0 [1,2,4]`
 word-absent-no-broker = 從叢集中移除 broker
@@ -3532,6 +3538,12 @@ problem-needs-broker = 這裡需要寫明 broker，例如 `on broker 2`
 problem-no-broker-here = 這個值在每個 broker 上都相同，請去掉 `on broker`
 problem-no-time-here = 這個值在執行結束時才知道，請去掉 `at`
 problem-wrong-comparison = 不能這樣比較：`<` 和 `>` 用於數字和時間，`include` 和 `exclude` 用於清單和錯誤
+problem-needs-time = `{ $words }` 是一段時間，請加上單位，例如 200ms 或 15s
+problem-needs-records = `{ $words }` 是訊息的筆數，請寫數字，例如 500
+problem-below-zero = 任何執行的結果都不會小於 0，請寫 `<=`
+problem-outage-too-short = 超過 1 s 的等待才算中斷：請寫 1s 或更長，或者限制 `max latency`
+problem-limit-of-member = `{ $name }` 是群組的成員，而消費者群組是整體測量的：請寫 `of group { $group }`
+problem-nobody-to-limit = 腳本裡沒有可以測量的{ $thing }
 problem-checked-after-end = 無法在 { $time } 檢查：執行在 { $end } 就結束了
 problem-unknown-error = Highwater 不認得錯誤 `{ $name }`，因此無法檢查
 problem-idempotence-needs-acks-all = 冪等生產者需要 `acks=all`
@@ -4452,6 +4464,11 @@ goal-unwritten = 輸出中缺少的訊息{ $records }
 goal-last-stable-offset = { $subject } 的最後穩定 offset
 goal-committed-offset = 消費者群組 { $subject } 的已提交 offset
 goal-lag = 消費者群組 { $subject } 的消費延遲
+goal-write-outage = { $subject } 最長的寫入中斷
+goal-read-outage = { $subject } 最長的讀取中斷
+goal-p99-latency = { $subject } 的 p99 延遲
+goal-max-latency = { $subject } 的最大延遲
+goal-max-lag = { $subject } 的最大 lag
 goal-rebalances = 消費者群組 { $subject } 的再平衡次數
 
 signpost-script = { $name } 是腳本。要查看結果，請執行：{ $command }

@@ -10,6 +10,8 @@ pub struct Expect {
     pub measure: Spanned<Measure>,
     /// The client, topic or partition it is looked at for.
     pub subject: Option<Spanned<TopicRef>>,
+    /// Whether the word `group` stands before the subject.
+    pub names_group: bool,
     /// `in orders/0`, of a consumer's position or a group's offset.
     pub within: Option<Spanned<TopicRef>>,
     pub broker: Option<Spanned<u16>>,
@@ -67,6 +69,11 @@ highwater_words::words! {
         WrittenAgain = "written again",
         Unwritten = "unwritten",
         Acks = "acks",
+        WriteOutage = "write outage",
+        ReadOutage = "read outage",
+        P99Latency = "p99 latency",
+        MaxLatency = "max latency",
+        MaxLag = "max lag",
     }
 
     pub enum Comparison {
@@ -98,6 +105,12 @@ impl Measure {
     pub fn is_about_groups(self) -> bool {
         (Measure::Processed..=Measure::Rebalances).contains(&self)
             || self.counts_records_of_groups()
+            || self == Measure::MaxLag
+    }
+
+    /// Whether an upper bound on it is a limit, which a run is judged by.
+    pub fn takes_limit(self) -> bool {
+        self >= Measure::WriteOutage
     }
 }
 

@@ -125,7 +125,7 @@ impl Offers<'_> {
             Wanted::Comparison => {
                 self.examples(Comparison::ALL.iter().map(|it| it.1), self.help("comparison"))
             }
-            Wanted::ExpectedValue => self.examples(["0", "none"], self.help("expected")),
+            Wanted::ExpectedValue => self.expected_values(),
             Wanted::Note => self.examples(["\"Look at broker 1.\""], self.help("note")),
             Wanted::Question => self.examples(["\"Who leads?\""], self.help("question")),
             _ => Vec::new(),
@@ -186,6 +186,23 @@ impl Offers<'_> {
             _ => (&[0, 5], Some(self.help("offset"))),
         };
         self.examples(numbers, help.unwrap_or_default())
+    }
+
+    /// The measure that the line has named so far.
+    fn measure(&self) -> Option<Measure> {
+        let line = self.said.join(" ") + " ";
+        let named = Measure::ALL.iter().filter(|(_, phrase)| line.contains(&format!(" {phrase} ")));
+        named.max_by_key(|(_, phrase)| phrase.len()).map(|it| it.0)
+    }
+
+    fn expected_values(&self) -> Vec<Offer> {
+        let limits = match self.measure() {
+            Some(Measure::WriteOutage | Measure::ReadOutage) => ["5s", "15s"],
+            Some(Measure::P99Latency | Measure::MaxLatency) => ["200ms", "1s"],
+            Some(Measure::MaxLag) => ["100", "1000"],
+            _ => return self.examples(["0", "none"], self.help("expected")),
+        };
+        self.examples(limits, self.help("limit"))
     }
 
     /// What a check can look at; within a phrase, the rest of it.

@@ -36,7 +36,7 @@ impl Check<'_> {
                 self.fact(|own, fact| own_error(own, fact).is_some_and(is_meant))
                     .or_else(|| self.fact(|own, fact| own_error(own, fact).is_some()))
             }
-            Measure::Acks => None,
+            measure if measure == Measure::Acks || measure.takes_limit() => None,
             Measure::Truncated => self.fact(|_, fact| {
                 let broker = self.broker.is_none_or(|broker| broker == fact.node);
                 matches!(fact.event, TraceEvent::Node(Event::Truncated { .. })) && broker

@@ -6,6 +6,7 @@ use crate::diagnostic::{Problem, Thing};
 use crate::literal::Duration;
 use crate::span::Spanned;
 use highwater_protocol::{ErrorCode, NodeId, Time};
+use highwater_sim::schedule::ClientLimit;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Subject {
@@ -40,9 +41,20 @@ pub struct Expectation {
     pub value: Expected,
     /// `None` for the end of the run.
     pub at: Option<Time>,
+    /// If the measure takes a limit: the value as a bound, for each client that it is about.
+    pub(crate) bounds: Vec<ClientLimit>,
 }
 
 impl Expectation {
+    /// Empty unless it sets an upper bound on a measure that takes one.
+    pub fn limits(&self) -> &[ClientLimit] {
+        let is_upper = |first: &ClientLimit| match self.comparison {
+            Comparison::Equal => first.bound == 0,
+            other => matches!(other, Comparison::Less | Comparison::AtMost),
+        };
+        if self.bounds.first().is_some_and(is_upper) { &self.bounds } else { &[] }
+    }
+
     /// Whether it needs the history of the run, not only the outcome.
     pub fn reads_history(&self) -> bool {
         self.at.is_some()
@@ -84,6 +96,9 @@ fn form(measure: Measure) -> MeasureForm {
     let (about, needs_subject) = match measure {
         M::Position | M::Read => (Thing::Consumer, true),
         M::Errors | M::Acks => (Thing::Producer, true),
+        M::WriteOutage | M::P99Latency | M::MaxLatency => (Thing::Producer, false),
+        M::ReadOutage => (Thing::Consumer, false),
+        M::MaxLag => (Thing::Group, false),
         m if m.is_about_groups() => (Thing::Group, !m.counts_records_of_groups()),
         M::Leaders | M::UncleanElections | M::Truncated => (Thing::Topic, false),
         m if m.counts_records() => (Thing::Producer, false),
@@ -96,6 +111,7 @@ fn form(measure: Measure) -> MeasureForm {
         M::Isr | M::Elr | M::Replicas | M::Diverged => ResultKind::Set,
         M::Errors => ResultKind::Errors,
         M::Leaderless => ResultKind::Duration,
+        m if m.takes_limit() && m != M::MaxLag => ResultKind::Duration,
         M::Acks => ResultKind::Acks,
         _ => ResultKind::Number,
     };
@@ -105,6 +121,7 @@ fn form(measure: Measure) -> MeasureForm {
         _ => BrokerArgument::Never,
     };
     let any_time = match about {
+        _ if measure.takes_limit() => false,
         Thing::Producer => matches!(measure, M::Produced | M::Acknowledged),
         _ => !matches!(
             measure,
@@ -163,7 +180,10 @@ impl Lowering<'_> {
         let measure = expect.measure.value;
         let form = form(measure);
         self.check_seen(expect, form.about)?;
-        let subject = self.subject(expect, &form)?;
+        let (subject, bounds) = match measure.takes_limit() {
+            true => self.bounds(expect, form.about)?,
+            false => (self.subject(expect, &form)?, Vec::new()),
+        };
         let within = match &expect.within {
             Some(within)
                 if matches!(
@@ -205,6 +225,7 @@ impl Lowering<'_> {
             comparison: expect.comparison,
             value: expect.value.value.clone(),
             at: expect.at.as_ref().map(|at| Time(at.value.micros)),
+            bounds,
         })
     }
 

@@ -10,7 +10,7 @@ use crate::span::{Span, Spanned};
 
 pub(super) fn expect(cursor: &mut Cursor) -> Parse<Expect> {
     let start = cursor.peek().map_or(Span::default(), |token| token.span);
-    let mut subject = None;
+    let (mut subject, mut names_group) = (None, false);
     if cursor.peek_word() == Some("acknowledged") && cursor.word_at(1) == Some("records") {
         cursor.eat_word("acknowledged");
     }
@@ -22,7 +22,7 @@ pub(super) fn expect(cursor: &mut Cursor) -> Parse<Expect> {
             .and_then(Measure::from_word)
             .is_some_and(Measure::counts_records_of_groups)
         {
-            cursor.eat_word("group");
+            names_group = cursor.eat_word("group");
         }
         subject = Some(cursor.topic_ref(Wanted::Name)?);
     }
@@ -31,8 +31,9 @@ pub(super) fn expect(cursor: &mut Cursor) -> Parse<Expect> {
         let reserved = ["of", "in", "on", "at", "include", "exclude"];
         let direct = cursor.peek_word().is_some_and(|word| !reserved.contains(&word));
         if cursor.eat_word("of") || direct {
-            if measure.value.is_about_groups() && cursor.word_at(1).is_some() {
-                cursor.eat_word("group");
+            let may_be_group = measure.value.is_about_groups() || measure.value.takes_limit();
+            if may_be_group && cursor.word_at(1).is_some() {
+                names_group = cursor.eat_word("group");
             }
             subject = Some(cursor.topic_ref(Wanted::Name)?);
         }
@@ -45,7 +46,7 @@ pub(super) fn expect(cursor: &mut Cursor) -> Parse<Expect> {
     let comparison = comparison(cursor)?;
     let value = expected(cursor)?;
     let at = cursor.after("at", Cursor::duration)?;
-    Ok(Expect { measure, subject, within, broker, comparison, value, at })
+    Ok(Expect { measure, subject, names_group, within, broker, comparison, value, at })
 }
 
 fn measure(cursor: &mut Cursor, start: Span, records: bool) -> Parse<Spanned<Measure>> {

@@ -79,9 +79,10 @@ async fn ranked(waits: &[(Micros, u64)], mut rank: u64) -> Micros {
     if waits.is_empty() { Micros::ZERO } else { Micros(found) }
 }
 
-/// The latency of one producer's records, in all and over time. A ledger of harms has neither.
+/// The latency of one producer's records, in all and over time. A ledger of harms has them only
+/// for limits.
 pub(super) async fn of_producer(sources: &Sources<'_>, producer: usize) -> (Latency, Timeline) {
-    if sources.detail == Detail::Unusual {
+    if sources.detail == Detail::Unusual && sources.layout.schedule.limits.is_empty() {
         return Default::default();
     }
     let produced = &sources.history.producers[producer].produced;

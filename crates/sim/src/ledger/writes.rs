@@ -122,7 +122,7 @@ impl Writer<'_> {
     }
 
     /// The outages that are more than slowness, and how long the records waited.
-    pub(super) async fn delays(&self, all: Outages) -> (Outages, Delays) {
+    pub(super) async fn delays(&self, all: &Outages) -> (Outages, Delays) {
         let produced = &self.sources.history.producers[self.producer].produced;
         let mut first_waits = self.notes().iter().flat_map(|batch| {
             Wait::of_writes(

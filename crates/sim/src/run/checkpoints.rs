@@ -53,6 +53,7 @@ impl Checkpoints {
         let mut run =
             runs.rfind(|run| run.now() < run.schedule().first_difference(schedule))?.clone();
         run.layout.schedule.end = schedule.end;
+        run.layout.schedule.limits.clone_from(&schedule.limits);
         run.set_future(schedule.as_written().actions[run.world.next_action..].iter().cloned());
         Some(run)
     }
@@ -76,6 +77,7 @@ impl Schedule {
             consumers,
             environment,
             actions,
+            limits: _,
         } = &*own;
         let starts_alike = (seed, features, environment)
             == (&other.seed, &other.features, &other.environment)

@@ -43,6 +43,7 @@ pub(crate) fn cluster(brokers: u16) -> Schedule {
         consumers: vec![],
         environment: Environment::default(),
         actions: vec![],
+        limits: vec![],
     }
 }
 

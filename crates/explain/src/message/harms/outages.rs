@@ -2,7 +2,7 @@
 
 use highwater_protocol::{Micros, Time};
 use highwater_sim::ledger::harms::{Figure, Owner};
-use highwater_sim::ledger::{Interval, total};
+use highwater_sim::ledger::{BREAK, Interval, total};
 use highwater_words::{VerdictTexts, count};
 
 use crate::assessment::StatedHarm;
@@ -18,8 +18,6 @@ pub(super) struct OutageWords {
     /// `for 8.2 s`
     pub length: String,
 }
-
-const BREAK: Micros = Micros::from_millis(1);
 
 impl OutageWords {
     pub(super) fn of(harm: &StatedHarm, t: &VerdictTexts) -> Option<OutageWords> {

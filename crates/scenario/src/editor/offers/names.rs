@@ -115,10 +115,15 @@ impl Offers<'_> {
     }
 
     fn subjects(&self) -> Vec<Offer> {
-        let line = self.said.join(" ");
-        let named = Measure::ALL.iter().filter(|(_, phrase)| line.contains(&format!(" {phrase} ")));
-        match named.max_by_key(|(_, phrase)| phrase.len()).map(|it| crate::lower::about(it.0)) {
+        // A member is measured with its group.
+        let reader = |statement: &Statement| match (statement, word_of(statement, "group.id")) {
+            (_, Some(group)) => vec![rack_name(group)],
+            (Statement::Consumer(client), _) => vec![client.name.value.clone()],
+            _ => Vec::new(),
+        };
+        match self.measure().map(crate::lower::about) {
             _ if self.last() == "group" => self.names(Thing::Group),
+            _ if self.measure() == Some(Measure::ReadOutage) => self.declared(reader),
             Some(Thing::Topic) => self.partitions(),
             Some(thing) => self.names(thing),
             None => self.names(Thing::Producer),
