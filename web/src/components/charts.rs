@@ -261,7 +261,9 @@ impl Field {
             let (across, down) = (event.delta_x() * unit, event.delta_y() * unit);
             let from = drawing.share(x).clamp(0.0, 1.0);
             let change = if event.ctrl_key() || event.meta_key() {
-                WindowChange::Move { factor: (down / DOUBLING).exp2(), from, to: from }
+                // `f64::exp2` would bring a table of 4 kB.
+                let factor = js_sys::Math::pow(2.0, down / DOUBLING);
+                WindowChange::Move { factor, from, to: from }
             } else if across.abs() > down.abs() {
                 let to = from - across / (drawing.axis.x1 - drawing.axis.x0);
                 WindowChange::Move { factor: 1.0, from, to }

@@ -122,7 +122,7 @@ impl Lowering<'_> {
         let name = &self.consumers[usize::from(member)].name;
         let is_said = ["commit", "enable.auto.commit"].iter().any(|key| {
             self.written_by(name, key).is_some_and(|span| {
-                *key == "commit" || self.text[span.range()].to_lowercase().ends_with("true")
+                *key == "commit" || self.text[span.range()].to_ascii_lowercase().ends_with("true")
             })
         });
         let (output, input) =

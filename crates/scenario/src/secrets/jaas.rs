@@ -98,7 +98,8 @@ fn name_before(text: &str) -> &str {
 fn is_secret(name: &str) -> bool {
     name.starts_with("user_")
         || name.contains(".user_")
-        || settings::is_secret_name(name, Scope::File) && !name.to_lowercase().contains("jaas")
+        || settings::is_secret_name(name, Scope::File)
+            && !name.to_ascii_lowercase().contains("jaas")
 }
 
 /// The value that follows a sign, without its quotes.
