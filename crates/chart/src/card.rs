@@ -22,6 +22,7 @@ use crate::look::text::shortened;
 use crate::options::Options;
 use crate::picture::Focus;
 use crate::picture::sketch::Pen;
+use crate::scale::clamped;
 use crate::svg::{Num, Theme};
 use highwater_protocol::Time;
 use highwater_words::Lang;
@@ -64,7 +65,7 @@ impl Card<'_> {
 /// and then shortened.
 fn fitted(pen: Pen, at: (f64, f64), room: f64, text: &str) -> String {
     let fitting = (pen.size * room / pen.width(text).max(1.0)).floor();
-    let size = fitting.clamp((pen.size * 0.8).max(SMALL), pen.size);
+    let size = clamped(fitting, (pen.size * 0.8).max(SMALL), pen.size);
     Pen { size, ..pen }.write(at, &shortened(text, size, pen.bold, room))
 }
 

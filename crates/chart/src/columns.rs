@@ -1,7 +1,7 @@
 //! From a series of any length to at most a few points a pixel column: exactly its extremes.
 
 use crate::pyramid::Pyramid;
-use crate::scale::{TimeAxis, ValueScale};
+use crate::scale::{TimeAxis, ValueScale, clamped};
 use highwater_protocol::Time;
 use highwater_sim::Series;
 
@@ -48,7 +48,7 @@ pub(crate) fn step_points(
         let found = pyramid.columns(series, Time(start), width, count as usize);
         for (i, column) in (0..).zip(found) {
             let Some(column) = column else { continue };
-            let x = axis.x_of(Time(start + width * i + width / 2)).clamp(x_from, x_to);
+            let x = clamped(axis.x_of(Time(start + width * i + width / 2)), x_from, x_to);
             let ends = [column.high, column.low, column.last].map(|value| scale.y_of(value));
             match column.last {
                 _ if column.low == column.high => step(x, &ends[2..]),

@@ -10,7 +10,7 @@ use crate::look::text::text_width;
 use crate::look::{LINE, SMALL};
 use crate::options::{Options, PanelKind};
 use crate::pyramid::{Cache, Pyramid};
-use crate::scale::ValueScale;
+use crate::scale::{ValueScale, clamped};
 use crate::shapes::{Anchor, Chart, Class, Panel, Rect, Shape};
 use crate::words::{listed, says};
 use highwater_compare::Figures;
@@ -232,7 +232,7 @@ impl LatencyScale {
         let within = (length.0.max(1) as f64 - start) / (start * 9.0);
         let share = (f64::from(decade) + within - f64::from(self.first))
             / f64::from(self.last - self.first);
-        self.x0 + share.clamp(0.0, 1.0) * (self.x1 - self.x0)
+        self.x0 + clamped(share, 0.0, 1.0) * (self.x1 - self.x0)
     }
 
     fn axis(&self, frame: &mut Frame, top: f64, bottom: f64) {

@@ -11,7 +11,7 @@ use crate::observed::{Observed, time_of_day};
 use crate::options::Options;
 use crate::picture::parts::Parts;
 use crate::pyramid::Cache;
-use crate::scale::{TimeAxis, ValueScale, time_label};
+use crate::scale::{TimeAxis, ValueScale, clamped, time_label};
 use crate::shapes::{Anchor, Chart, Class, Item, Shape};
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Schedule};
@@ -134,7 +134,7 @@ impl<'a> Frame<'a> {
         let each = axis.ticks(step).into_iter().map(|(time, label)| {
             let label = self.wall_clock(time, step).unwrap_or(label);
             let (x, half) = (axis.x_of(time), text_width(&label, SMALL, false) / 2.0);
-            let middle = x.clamp(half + 2.0, self.picture.width - half - 2.0);
+            let middle = clamped(x, half + 2.0, self.picture.width - half - 2.0);
             if middle - half >= free {
                 self.text(Class::TimeLabel, middle, y, Anchor::Middle, label);
                 free = middle + half + 4.0;

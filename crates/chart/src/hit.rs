@@ -1,5 +1,6 @@
 //! What is at a point of a picture.
 
+use crate::scale::clamped;
 use crate::shapes::{Chart, Item, Rect, Shape};
 
 /// The square of the distance from a point to a line through `points`; a single one is a dot.
@@ -10,7 +11,7 @@ pub(crate) fn distance(points: &[(f64, f64)], x: f64, y: f64) -> f64 {
         let (dx, dy) = (bx - ax, by - ay);
         let length = dx * dx + dy * dy;
         let share = if length > 0.0 { ((x - ax) * dx + (y - ay) * dy) / length } else { 0.0 };
-        let share = share.clamp(0.0, 1.0);
+        let share = clamped(share, 0.0, 1.0);
         to((ax + share * dx, ay + share * dy))
     });
     segments.chain(points.iter().map(|point| to(*point))).fold(f64::INFINITY, f64::min)

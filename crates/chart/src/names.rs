@@ -177,8 +177,10 @@ impl<'a> Names<'a> {
 
     fn rate(&self, producer: usize, period: Option<Period>) -> [String; 2] {
         let name = self.producer(producer).to_string();
-        let rate = period.map_or(0, Period::thousandths_per_second) as f64 / 1_000.0;
-        [self.words.rate(&name, &rate.to_string()), format!("{rate}/s")]
+        let thousandths = period.map_or(0, Period::thousandths_per_second);
+        let rate = format!("{}.{:03}", thousandths / 1_000, thousandths % 1_000);
+        let rate = rate.trim_end_matches('0').trim_end_matches('.');
+        [self.words.rate(&name, rate), format!("{rate}/s")]
     }
 
     /// A client's name with its kind.

@@ -5,6 +5,11 @@ use crate::look::text::text_width;
 use highwater_protocol::{Micros, Time};
 use highwater_words::count as thousands;
 
+/// Like `f64::clamp`, whose message of panic would bring the formatting of `f64` into the page.
+pub(crate) fn clamped(value: f64, least: f64, most: f64) -> f64 {
+    value.max(least).min(most)
+}
+
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct TimeAxis {
@@ -30,7 +35,7 @@ impl TimeAxis {
 
     /// The instant at a horizontal position, clamped to the window.
     pub fn time_at(&self, x: f64) -> Time {
-        let share = ((x - self.x0) / (self.x1 - self.x0)).clamp(0.0, 1.0);
+        let share = clamped((x - self.x0) / (self.x1 - self.x0), 0.0, 1.0);
         Time(self.from.0 + ((self.to.0 - self.from.0) as f64 * share).round() as u64)
     }
 

@@ -9,7 +9,7 @@ use crate::columns::step_points;
 use crate::frame::Frame;
 use crate::look::{LINE, LOSS};
 use crate::pyramid::SeriesKey;
-use crate::scale::ValueScale;
+use crate::scale::{ValueScale, clamped};
 use crate::shapes::{Class, Glyph, Rect, Shape};
 use crate::words::says;
 use highwater_protocol::{Time, order};
@@ -140,7 +140,7 @@ pub(super) fn grid(frame: &mut Frame, rect: Rect, scale: ValueScale, labels: &[R
 impl Canvas<'_, '_> {
     /// What is outside the scale runs along its edge.
     fn y_of(&self, offset: i64) -> f64 {
-        self.scale.y_of(offset).clamp(self.scale.top, self.scale.bottom)
+        clamped(self.scale.y_of(offset), self.scale.top, self.scale.bottom)
     }
 
     fn points(&mut self, (key, series, span): Piece) -> Points {
@@ -149,7 +149,7 @@ impl Canvas<'_, '_> {
             if self.plot.subject.is_earlier { &mut frame.earlier } else { &mut *frame.cache };
         let mut points =
             step_points(series, cache.pyramid(key, series), &frame.picture.axis, &scale, span);
-        points.iter_mut().for_each(|it| it.1 = it.1.clamp(scale.top, scale.bottom));
+        points.iter_mut().for_each(|it| it.1 = clamped(it.1, scale.top, scale.bottom));
         points
     }
 
@@ -333,7 +333,7 @@ impl Canvas<'_, '_> {
                 (key, &leader.log_end_offset, (first, first.max(subject.window.0))),
             );
             let start = if own.height > 1.5 * THICK { bottom } else { bottom - THICK };
-            y = self.y_of(reached.map_or(low, |it| it.1)).clamp(top, start);
+            y = clamped(self.y_of(reached.map_or(low, |it| it.1)), top, start);
             edge.push((own.x, y));
             for point in self.points((key, &leader.log_end_offset, records.written)) {
                 y = y.min(point.1).max(top);

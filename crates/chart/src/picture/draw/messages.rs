@@ -10,6 +10,7 @@ use crate::picture::nodes::node_of;
 use crate::picture::rendered::{Node, Party};
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
 use crate::picture::trips::{Kind, Trip};
+use crate::scale::clamped;
 use crate::shapes::{Anchor, Rect};
 use crate::svg::Num;
 use highwater_protocol::{NodeId, Time};
@@ -95,7 +96,7 @@ impl Canvas<'_> {
         let from = if card.height < 40.0 {
             middle(*card)
         } else {
-            y.clamp(card.y + 16.0, card.bottom() - 16.0)
+            clamped(y, card.y + 16.0, card.bottom() - 16.0)
         };
         Some([(card.right(), from), (placed.pane.band.x - 2.0, y)])
     }

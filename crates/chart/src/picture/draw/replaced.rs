@@ -5,6 +5,7 @@ use super::pane::Placed;
 use super::{Canvas, around};
 use crate::look::{CELL, Tone};
 use crate::picture::sketch::{Layer, path, rounded};
+use crate::scale::clamped;
 use crate::svg::Num;
 
 impl Canvas<'_> {
@@ -21,7 +22,7 @@ impl Canvas<'_> {
         });
         for old in in_sight {
             if let Some(new) = newer.iter().find(|new| new.abs_diff(*old) == 1) {
-                let radius = ((pane.row - CELL) / 2.0).clamp(8.0, 11.0);
+                let radius = clamped((pane.row - CELL) / 2.0, 8.0, 11.0);
                 self.unequal((middle, pane.middle(*old).midpoint(pane.middle(*new))), radius);
             }
         }

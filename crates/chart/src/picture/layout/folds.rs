@@ -4,6 +4,7 @@ use super::Pane;
 use crate::look::text::text_width;
 use crate::look::{COLUMN, LARGE, SMALL};
 use crate::picture::content::{Log, State};
+use crate::scale::clamped;
 use highwater_protocol::{Offset, order};
 use highwater_words::count;
 use std::ops::Range;
@@ -140,7 +141,7 @@ impl Folds {
                     let [_, short] = labels(&(pair[0]..pair[1]));
                     let needed =
                         if keeps_label { STACK + text_width(&short, SMALL, false) } else { 0.0 };
-                    let less = needed.ceil().clamp(COLUMN, *own);
+                    let less = clamped(needed.ceil(), COLUMN, *own);
                     (spare, *own) = (spare + *own - less, less);
                 }
             }
