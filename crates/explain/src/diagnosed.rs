@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 use std::ops::Deref;
+use std::pin::Pin;
 use std::rc::Rc;
 
 use highwater_sim::pause::at_once;
@@ -78,8 +79,14 @@ impl Inquiry {
         self.runner.progress()
     }
 
-    /// Pauses after each moment of work.
-    pub async fn diagnose(self) -> Diagnosed {
+    /// Pauses after each moment of work. Without the box, each crate that awaits the work would
+    /// compile its own copy.
+    #[inline(never)]
+    pub fn diagnose(self) -> Pin<Box<dyn Future<Output = Diagnosed>>> {
+        Box::pin(self.work())
+    }
+
+    async fn work(self) -> Diagnosed {
         let Inquiry { analysis, mut runner } = self;
         let causes = Causes::find(&mut runner, &analysis.run, &analysis.assessment.harms).await;
         let luck = Luck::find(&mut runner, &analysis).await;

@@ -196,9 +196,10 @@ impl Run {
 
     /// Runs on to `time`, and shows `read` what the program's stand-in sends and gets.
     pub fn advance_showing(&mut self, time: Time, mut read: impl FnMut(&Input)) {
-        self.go_to(time, u32::MAX, |_, world, process| {
+        let mut read = |_: &Layout, world: &World, process| {
             world.program_input(process).into_iter().for_each(&mut read);
-        });
+        };
+        self.go_to(time, u32::MAX, Some(&mut read));
     }
 
     /// When something happens next, unless the journal grows.

@@ -59,8 +59,9 @@ pub struct Step<'a> {
     pub outbox: &'a Outbox,
 }
 
-/// The callback for runs whose steps nobody reads.
-fn unread(_: &Layout, _: &World, _: usize) {}
+/// What is called after each step, with its process. It isn't generic, because each type would
+/// get its own copy of the main loop.
+type Reader<'a> = Option<&'a mut dyn FnMut(&Layout, &World, usize)>;
 
 /// A run of a schedule, carried out in slices so that a page stays responsive.
 #[derive(Clone, Debug)]
@@ -160,18 +161,19 @@ impl Run {
     }
 
     pub fn advance(&mut self, events: u64) -> Progress {
-        self.advance_with(events, unread)
+        self.advance_with(events, None)
     }
 
     /// Like [`Run::advance`], and shows each step to `read`: for figures that are not worth
     /// keeping in every run.
     pub fn advance_reading(&mut self, events: u64, mut read: impl FnMut(Step<'_>)) -> Progress {
-        self.advance_with(events, |layout, world, process| {
+        let mut read = |layout: &Layout, world: &World, process| {
             read(Step { time: world.now, node: layout.node(process), outbox: &world.outbox });
-        })
+        };
+        self.advance_with(events, Some(&mut read))
     }
 
-    fn advance_with(&mut self, events: u64, read: impl FnMut(&Layout, &World, usize)) -> Progress {
+    fn advance_with(&mut self, events: u64, read: Reader<'_>) -> Progress {
         let (until, end) = (self.turns.saturating_add(events), self.layout.schedule.end);
         if self.go_on(until, end, u32::MAX, read) {
             self.end(end);
@@ -184,15 +186,10 @@ impl Run {
     /// Runs on to `time`, or until there were this many further turning points (see [`Course`]).
     /// Returns whether it has reached `time`.
     pub fn advance_to(&mut self, time: Time, turning_points: u32) -> bool {
-        self.go_to(time, turning_points, unread)
+        self.go_to(time, turning_points, None)
     }
 
-    pub(crate) fn go_to(
-        &mut self,
-        time: Time,
-        turning_points: u32,
-        read: impl FnMut(&Layout, &World, usize),
-    ) -> bool {
+    pub(crate) fn go_to(&mut self, time: Time, turning_points: u32, read: Reader<'_>) -> bool {
         let time = time.min(self.layout.schedule.end);
         let wanted = self.recorder.course.turning_points.saturating_add(turning_points);
         let is_over = self.go_on(u64::MAX, time, wanted, read);
@@ -206,13 +203,7 @@ impl Run {
 
     /// Takes turns up to the total number `until`, or until the run has this many turning points.
     /// True if it stopped because nothing more happens before `end`.
-    fn go_on(
-        &mut self,
-        until: u64,
-        end: Time,
-        turning_points: u32,
-        mut read: impl FnMut(&Layout, &World, usize),
-    ) -> bool {
+    fn go_on(&mut self, until: u64, end: Time, turning_points: u32, mut read: Reader<'_>) -> bool {
         let until = until.min(self.events_max);
         while !self.done && self.turns < until && self.bytes < self.bytes_max {
             let due = self.next_look().min(until);
@@ -227,7 +218,7 @@ impl Run {
                     }
                     return true;
                 }
-                if let Turn::Stepped(process) = turn {
+                if let (Some(read), Turn::Stepped(process)) = (&mut read, turn) {
                     read(&self.layout, &self.world, process);
                 }
                 if let Some(checks) = &mut self.checks {
