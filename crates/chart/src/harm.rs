@@ -3,12 +3,12 @@
 use crate::claims::Amount;
 use crate::look::Tone;
 use crate::names::Names;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Micros, PartitionId, Time, order};
 use highwater_sim::ledger::harms::{Aspect, Figure, Harm, Harms, Kind, Owner, Part, Severity};
 use highwater_sim::ledger::{merged, total};
 use highwater_sim::schedule::ProducerSpec;
 use highwater_sim::{Ledger, Run};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Point {
@@ -35,7 +35,7 @@ impl Point {
             }
             earliest = *since;
         }
-        let mut shares = BTreeMap::new();
+        let mut shares = SortedMap::new();
         for part in &harm.parts {
             *shares.entry(part.partition).or_insert(0) += part.amount;
         }
@@ -92,7 +92,7 @@ impl Point {
 }
 
 fn onsets(harm: &Harm, run: &Run, ledger: &Ledger) -> Vec<Time> {
-    let (kind, mut of_records) = (harm.kind, BTreeMap::new());
+    let (kind, mut of_records) = (harm.kind, SortedMap::new());
     for (index, runs) in ledger.writers().enumerate() {
         for records in runs.iter().filter(|it| kind.selects(run, index, it)) {
             let time = match kind {

@@ -1,9 +1,9 @@
 //! What a series does in each of many lengths of time, without looking at every point.
 
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{NodeId, PartitionId, Time};
 use highwater_sim::pause::{self, pause};
 use highwater_sim::{History, Series};
-use std::collections::BTreeMap;
 
 /// What a series does within one column of pixels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -242,7 +242,7 @@ pub(crate) enum SeriesKey {
 /// A cache belongs to one run: take a new one with each new run, and keep it while that run grows.
 #[derive(Clone, Debug, Default)]
 pub struct Cache {
-    pyramids: BTreeMap<SeriesKey, Pyramid>,
+    pyramids: SortedMap<SeriesKey, Pyramid>,
 }
 
 impl Cache {

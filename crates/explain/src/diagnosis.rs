@@ -375,7 +375,11 @@ impl Why<'_> {
             let blamed = causes.found.causes.iter().filter(|cause| cause.faults().contains(&line));
             ScriptEvent {
                 actions: fault.actions.clone(),
-                faults: self.faults_of(causes, &Faults::from([line]), (usize::MAX, Time::NEVER)),
+                faults: self.faults_of(
+                    causes,
+                    &Faults::from_iter([line]),
+                    (usize::MAX, Time::NEVER),
+                ),
                 is_command: matches!(action, Action::Reassign { .. })
                     || action.kind() == ActionKind::Admin,
                 blamed_for: blamed.map(|cause| cause.kind).collect(),

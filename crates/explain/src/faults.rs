@@ -1,5 +1,6 @@
 //! What happened to nodes and links, from when to when.
 
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{FactId, Micros, NodeId, Time};
 use highwater_sim::ActionKind;
 use highwater_sim::history::Interval;
@@ -9,7 +10,6 @@ use highwater_sim::schedule::{
 };
 use highwater_sim::{Action, ActionTarget, Process, Run, Schedule, TraceEvent, WorldEvent};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::mem::discriminant;
 
 /// Something of the script that stood in the way for a while.
@@ -302,7 +302,7 @@ impl Faults {
         let mut all = Vec::new();
         let (mut disks, mut fills) = (Vec::new(), Vec::new());
         // Where the last search for the end of each fault stopped. A script can repeat a fault.
-        let mut ends: BTreeMap<FaultKind, usize> = BTreeMap::new();
+        let mut ends: SortedMap<FaultKind, usize> = SortedMap::new();
         for (i, Done { time, index, fact, action }) in done.iter().enumerate() {
             if let Some(kind) = FaultKind::of_disk(action) {
                 let (action, fact, time) = (*index, *fact, *time);

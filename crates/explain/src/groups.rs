@@ -1,10 +1,10 @@
 //! Partitions or clients that fared alike, so that a long list can be told in a few lines.
 
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Micros, PartitionId, order};
 use highwater_sim::Run;
 use highwater_sim::ledger::{Availability, DELAY, Ledger, total};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 /// Up to this many are listed one by one.
 pub const FEW: usize = 4;
@@ -67,7 +67,7 @@ pub fn is_listed(run: &Run, own: &Availability) -> bool {
 
 /// The listed partitions of a finished run in groups, the worst first.
 pub fn partitions<'a>(run: &Run, ledger: &'a Ledger) -> Vec<Vec<Fared<'a>>> {
-    let mut harmed: BTreeMap<PartitionId, (u64, u64)> = BTreeMap::new();
+    let mut harmed: SortedMap<PartitionId, (u64, u64)> = SortedMap::new();
     for records in ledger.producers.iter().flat_map(|producer| &producer.runs) {
         let Some(partition) = records.partition else { continue };
         let (lost, at_risk) = harmed.entry(partition).or_default();

@@ -55,12 +55,12 @@ pub use phases::ToldPhase;
 
 use crate::Assessment;
 use crate::causes::Causes;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{ErrorCode, FactId, Micros, PartitionId, Time};
 use highwater_sim::ledger::Ledger;
 use highwater_sim::waits::{Outage, Phase};
 use highwater_sim::{Fact, Run};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// So many facts back along the causes at most: a record's way from the producer through a
@@ -92,7 +92,7 @@ pub(crate) struct Reading {
     /// Facts about brokers that lead or follow from then on.
     roles: Vec<look::Role>,
     /// The outages that have been replayed.
-    phases: RefCell<BTreeMap<Outage, Vec<Phase>>>,
+    phases: RefCell<SortedMap<Outage, Vec<Phase>>>,
     fates: fates::Fates,
     subjects: Vec<Subject>,
 }

@@ -2,11 +2,11 @@
 
 use crate::choices::{choices, listed};
 use crate::{Code, Fault, Lesson, Markdown, Problem, Step};
+use highwater_protocol::sorted::SortedMap;
 use highwater_report::expect;
 use highwater_scenario::ast::Comparison;
 use highwater_scenario::{Diagnostic, Expectation, Lang, Plan, Question, Severity, compile};
 use highwater_sim::Run;
-use std::collections::BTreeMap;
 
 /// Reads a lesson and plays it. Returns the lesson if it can be read, and everything that is wrong.
 pub fn play(text: &str) -> (Option<Lesson>, Vec<Fault>) {
@@ -16,7 +16,7 @@ pub fn play(text: &str) -> (Option<Lesson>, Vec<Fault>) {
 /// Everything that is wrong with a lesson's scripts.
 pub fn check(lesson: &Lesson) -> Vec<Fault> {
     let mut all = Vec::new();
-    let mut seen: BTreeMap<u32, Vec<Problem>> = BTreeMap::new();
+    let mut seen: SortedMap<u32, Vec<Problem>> = SortedMap::new();
     for fault in lesson.steps.iter().flat_map(|step| check_step(step).unwrap_or_else(|it| it)) {
         // A script can be that of several steps.
         let on_line = seen.entry(fault.line).or_default();

@@ -43,6 +43,7 @@ pub mod program;
 pub mod raft;
 pub mod random;
 pub mod slab;
+pub mod sorted;
 pub mod time;
 mod timer;
 pub mod topic;

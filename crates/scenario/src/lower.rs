@@ -45,10 +45,10 @@ use crate::parse::{STATEMENT_WORDS, nearest};
 use crate::span::{Span, Spanned};
 use highwater_protocol::config::Features;
 use highwater_protocol::internal::TopicRole;
+use highwater_protocol::sorted::SortedSet;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::Schedule;
 use highwater_sim::schedule::{BrokerSpec, Environment, TopicSpec};
-use std::collections::BTreeSet;
 use timeline::Timeline;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -180,7 +180,7 @@ struct Lowering<'a> {
     /// Settings that aren't simulated and can't decide the result.
     harmless: Vec<Spanned<String>>,
     /// Simulated settings that the script sets anywhere.
-    written: BTreeSet<&'static str>,
+    written: SortedSet<&'static str>,
     /// Where it sets the rates and the lists of throttles.
     throttles: Vec<settings::Read>,
     /// Where the script first names a group and a transactional id, by [`TopicRole`].
@@ -205,7 +205,7 @@ impl<'a> Lowering<'a> {
             controller: NodeId(100),
             voters: Vec::new(),
             harmless: Vec::new(),
-            written: BTreeSet::new(),
+            written: SortedSet::new(),
             first_keys: [None; TopicRole::ALL.len()],
             inputs: Vec::new(),
             throttles: Vec::new(),

@@ -5,9 +5,9 @@ use crate::presets::{Preset, all as presets, fingerprint};
 use crate::secrets::mask;
 use crate::{edit, eras, notes, parse, print};
 use highwater_protocol::order;
+use highwater_protocol::sorted::SortedMap;
 use highwater_words::Lang;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 
 pub const TITLE_MAX: usize = 60;
 
@@ -193,7 +193,7 @@ pub fn is_origin_of(preset: &Preset, text: &str) -> bool {
 fn has_half_of(there: &[&str], preset: &Preset) -> bool {
     thread_local! {
         /// The examples without their comments, by id. Each text is compared with all of them.
-        static FORMATTED: RefCell<BTreeMap<&'static str, String>> = RefCell::default();
+        static FORMATTED: RefCell<SortedMap<&'static str, String>> = RefCell::default();
     }
     FORMATTED.with_borrow_mut(|all| {
         let own = all.entry(preset.id).or_insert_with(|| without_comments(preset.script()).0);

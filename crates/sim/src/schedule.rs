@@ -26,8 +26,8 @@ use highwater_protocol::config::{
 };
 use highwater_protocol::message::Assignment;
 use highwater_protocol::metadata::{ConfigKey, ConfigResource};
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{BATCH_OVERHEAD, Micros, NodeId, Period, Time};
-use std::collections::BTreeMap;
 
 /// How long a thread of a broker works on a request, roughly: too little to matter, unless all of
 /// it takes several times as long.
@@ -248,7 +248,7 @@ pub struct Environment {
     pub program: Option<ProgramSpec>,
     pub repeats: Vec<Repeat>,
     /// In a run's schedule: the actions whose roles were looked up, as written, by their indices.
-    pub resolved: BTreeMap<u32, Aimed>,
+    pub resolved: SortedMap<u32, Aimed>,
 }
 
 /// A process of `node` that starts between `from` and `ready` makes its first request at `ready`.
@@ -309,7 +309,7 @@ impl Default for Environment {
             throttles: Vec::new(),
             program: None,
             repeats: Vec::new(),
-            resolved: BTreeMap::new(),
+            resolved: SortedMap::new(),
         }
     }
 }

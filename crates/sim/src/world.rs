@@ -42,12 +42,12 @@ use highwater_protocol::hint::{likely, unlikely};
 use highwater_protocol::message::Envelope;
 use highwater_protocol::metadata::MetadataImage;
 use highwater_protocol::slab::{Place, Slab};
+use highwater_protocol::sorted::SortedSet;
 
 use highwater_protocol::program;
 use highwater_protocol::{
     Command, Event, FactId, Input, NodeId, Order, Outbox, OutgoingMessage, Time,
 };
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Something in transit other than a message. Messages are stored in the outbox.
@@ -110,7 +110,7 @@ pub(crate) struct World {
     /// For each producer, the partition that its next `produce` action goes to (round robin).
     pub(crate) turns: Vec<u16>,
     /// Hosts that have lost data, through a power loss or a failed or replaced disk.
-    pub(crate) lossy: BTreeSet<HostId>,
+    pub(crate) lossy: SortedSet<HostId>,
     /// The events and orders that the last step emitted.
     pub(crate) outbox: Outbox,
     /// The message that a node is reading; empty between steps.
@@ -147,7 +147,7 @@ impl World {
             action_due: layout.action_due(0).min(layout.input_due(0)),
             power,
             turns: vec![0; layout.schedule.producers.len()],
-            lossy: BTreeSet::new(),
+            lossy: SortedSet::new(),
             outbox: Outbox::default(),
             delivered: Place::default(),
             news: Vec::new(),

@@ -8,10 +8,10 @@
 use crate::episode::{Episode, Missing};
 use crate::timing::{self, Timing};
 use crate::{Question, Runner, Trial};
+use highwater_protocol::sorted::SortedSet;
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::Interval;
 use highwater_sim::ledger::harms::{Harm, Kind, Part};
-use std::collections::BTreeSet;
 
 /// So many ways to one harm are looked for.
 const WAYS_MAX: usize = 4;
@@ -19,7 +19,7 @@ const WAYS_MAX: usize = 4;
 const FEW_FAULTS: usize = 10;
 
 /// Faults, by their places in [`Runner::faults`].
-pub type Faults = BTreeSet<usize>;
+pub type Faults = SortedSet<usize>;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Cause {

@@ -1,8 +1,8 @@
 //! What a trial can leave out.
 
 use highwater_protocol::Time;
+use highwater_protocol::sorted::SortedMap;
 use highwater_sim::{Action, ActionKind, Schedule};
-use std::collections::BTreeMap;
 
 /// A line of a script that can cause harm: a failure with what undoes it, or an administrator's
 /// request. Leaving it out is the same as deleting the line.
@@ -19,7 +19,7 @@ impl Fault {
     /// The faults that begin by `end`, in order of time. `lines` has each action's line.
     pub fn all(schedule: &Schedule, lines: &[u32], end: Time) -> Vec<Fault> {
         let mut faults: Vec<Fault> = Vec::new();
-        let mut places: BTreeMap<u32, usize> = BTreeMap::new();
+        let mut places: SortedMap<u32, usize> = SortedMap::new();
         for (index, (timed, &line)) in (0..).zip(schedule.actions.iter().zip(lines)) {
             let is_fault = Fault::can_harm(&timed.action) || is_surge(schedule, &timed.action);
             if let Some(&place) = places.get(&line) {

@@ -15,6 +15,7 @@ use crate::picture::sketch::Layer;
 use crate::picture::trips::Trip;
 use crate::picture::{ClusterPicture, Motion};
 use crate::svg::{self, Num};
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Micros, Time};
 use stage::{MARGIN, SIZE, Stage};
 use std::collections::BTreeMap;
@@ -139,7 +140,7 @@ impl Film {
     }
 
     fn markup(&self, timeline: &Timeline) -> String {
-        let mut groups: BTreeMap<(Layer, &Showings), String> = BTreeMap::new();
+        let mut groups: SortedMap<(Layer, &Showings), String> = SortedMap::new();
         for ((layer, element), showings) in &self.elements {
             *groups.entry((*layer, showings)).or_default() += element;
         }

@@ -7,6 +7,7 @@ use highwater_protocol::message::{
     FetchResponse, Message, ProducePartition, ProducePartitionResponse,
 };
 use highwater_protocol::metadata::{MetadataRecord, PartitionRegistration};
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{ErrorCode, NodeId, PartitionId, RecordBatch};
 use highwater_sim::Mail;
 use std::collections::BTreeMap;
@@ -30,7 +31,7 @@ pub(crate) struct Caption {
 
 /// The caption of each message; `None` if it isn't about `subject`.
 pub(crate) fn captions(mail: &[Mail], subject: &Subject) -> Vec<Option<Caption>> {
-    let mut listener = Listener { subject, watermarks: BTreeMap::new() };
+    let mut listener = Listener { subject, watermarks: SortedMap::new() };
     let mut all: Vec<Option<Caption>> = mail.iter().map(|mail| listener.caption(mail)).collect();
     // A fetch matters as much as its answer.
     let mut answers: BTreeMap<(Connection, u32), Importance> = BTreeMap::new();
@@ -54,7 +55,7 @@ pub(crate) fn captions(mail: &[Mail], subject: &Subject) -> Vec<Option<Caption>>
 struct Listener<'a> {
     subject: &'a Subject,
     /// The latest high watermark sent to each fetcher, by partition.
-    watermarks: BTreeMap<(NodeId, PartitionId), i64>,
+    watermarks: SortedMap<(NodeId, PartitionId), i64>,
 }
 
 fn key(text: impl Into<String>) -> Option<Caption> {
@@ -144,7 +145,7 @@ impl Listener<'_> {
             }
             Message::MetadataFetchResponse(response) => {
                 let described = response.records().rev().filter_map(|record| self.describe(record));
-                let mut latest: BTreeMap<PartitionId, String> = BTreeMap::new();
+                let mut latest: SortedMap<PartitionId, String> = SortedMap::new();
                 for (of, text) in described {
                     latest.entry(of).or_insert(text);
                 }

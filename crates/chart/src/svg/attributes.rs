@@ -2,7 +2,7 @@
 //! are all that is left. Where styles work, they win over attributes and change nothing.
 
 use highwater_protocol::order;
-use std::collections::BTreeMap;
+use highwater_protocol::sorted::SortedMap;
 
 /// What is written as an attribute. `opacity` only where the picture would be wrong without it.
 const PROPERTIES: [&str; 6] =
@@ -22,7 +22,7 @@ struct Rule<'a> {
 pub(super) struct Attributes<'a> {
     rules: Vec<Rule<'a>>,
     /// By element and classes.
-    known: BTreeMap<String, String>,
+    known: SortedMap<String, String>,
 }
 
 impl<'a> Attributes<'a> {
@@ -48,7 +48,7 @@ impl<'a> Attributes<'a> {
         order::sort_by_key(&mut found, |rule: &Rule| {
             (rule.classes.len(), !rule.element.is_empty())
         });
-        Attributes { rules: found, known: BTreeMap::new() }
+        Attributes { rules: found, known: SortedMap::new() }
     }
 
     pub(crate) fn of(&mut self, element: &str, classes: &str) -> &str {

@@ -1,9 +1,9 @@
 //! Runs the trials of changes, and knows what each script has come to.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Micros, Time, order};
 use highwater_scenario::compile;
 use highwater_sim::ledger::Ledger;
@@ -53,7 +53,7 @@ pub(super) struct Lab {
     /// The run's scorecards, as trials are compared with them.
     before: RefCell<Arc<Scorecards>>,
     /// By script, and by the distance of the seed.
-    known: RefCell<BTreeMap<(String, usize), Outcome>>,
+    known: RefCell<SortedMap<(String, usize), Outcome>>,
 }
 
 impl Lab {

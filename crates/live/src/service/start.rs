@@ -31,7 +31,8 @@ pub(crate) fn missing_topics(driver: &Driver) -> BTreeMap<String, Time> {
 /// A program may also exit because a topic is only created by its request.
 fn wanted_topics(driver: &Driver, has_exited: bool) -> BTreeSet<String> {
     let (run, program) = (driver.run(), &driver.run().history().program);
-    let used = BTreeSet::from_iter(program.read.union(&program.written).map(|id| lane(run, *id).0));
+    let used =
+        BTreeSet::from_iter(program.read.iter().chain(&program.written).map(|id| lane(run, *id).0));
     match has_exited {
         true => unknown_topics(driver).into_keys().filter(|name| !used.contains(name)).collect(),
         false => missing_topics(driver).into_keys().collect(),

@@ -7,8 +7,8 @@ use crate::event::Event;
 use crate::io::Outbox;
 use crate::message::{BrokerHeartbeatRequest, BrokerHeartbeatResponse};
 use crate::metadata::Directories;
+use crate::sorted::SortedMap;
 use crate::types::NodeId;
-use std::collections::BTreeMap;
 
 /// What the active controller alone knows of a broker; a new one starts afresh (R6.3).
 #[derive(Clone, Copy, Debug)]
@@ -23,7 +23,7 @@ struct HeartbeatState {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Heartbeats {
-    states: BTreeMap<NodeId, HeartbeatState>,
+    states: SortedMap<NodeId, HeartbeatState>,
 }
 
 /// The states of a broker (class `BrokerControlState`).

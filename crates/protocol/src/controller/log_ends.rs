@@ -6,12 +6,12 @@
 //! old, as it would be in practice.
 
 use crate::message::LogEnd;
+use crate::sorted::SortedMap;
 use crate::types::{LeaderEpoch, NodeId, Offset, TopicId};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogEnds {
-    reported: BTreeMap<NodeId, Vec<LogEnd>>,
+    reported: SortedMap<NodeId, Vec<LogEnd>>,
 }
 
 impl LogEnds {

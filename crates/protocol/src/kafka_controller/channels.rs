@@ -8,9 +8,10 @@ use crate::io::Outbox;
 use crate::message::{Channel, Connection, ControlKind, ControlRequest, Envelope, Message};
 use crate::metadata::BrokerRegistration;
 use crate::order;
+use crate::sorted::{SortedMap, SortedSet};
 use crate::time::{Micros, Time};
 use crate::types::{BrokerEpoch, NO_BROKER_EPOCH, NodeId, PartitionId};
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 /// `controller.socket.timeout.ms`.
 const SOCKET_TIMEOUT: Micros = Micros::from_secs(30);
@@ -74,9 +75,9 @@ impl BrokerChannel {
 /// What is to be sent, by receiver, with the states as they are when it is sent.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Batch {
-    roles: BTreeMap<NodeId, BTreeSet<PartitionId>>,
-    metadata: BTreeMap<NodeId, BTreeSet<PartitionId>>,
-    stops: BTreeMap<(NodeId, bool), BTreeSet<PartitionId>>,
+    roles: SortedMap<NodeId, SortedSet<PartitionId>>,
+    metadata: SortedMap<NodeId, SortedSet<PartitionId>>,
+    stops: SortedMap<(NodeId, bool), SortedSet<PartitionId>>,
 }
 
 impl Batch {

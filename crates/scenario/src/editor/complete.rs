@@ -6,7 +6,7 @@ use crate::diagnostic::Lang;
 use crate::lex::{Token, TokenKind};
 use crate::parse::{next, parse};
 use crate::span::floor_char_boundary;
-use std::collections::BTreeSet;
+use highwater_protocol::sorted::SortedSet;
 use std::ops::Range;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -58,7 +58,7 @@ pub fn complete(text: &str, offset: usize, lang: Lang) -> Vec<Completion> {
     if found.iter().any(|it| it.label == prefix && it.kind != CompletionKind::Key) {
         return Vec::new();
     }
-    let mut known = BTreeSet::new();
+    let mut known = SortedSet::new();
     found.retain(|it| it.label.starts_with(prefix) && known.insert(it.label.clone()));
     let completion = |Offer { label, kind, detail }| {
         let insert = match kind {

@@ -12,9 +12,9 @@ use crate::keys::Levels;
 use crate::span::{Span, Spanned};
 use highwater_protocol::config::{BrokerConfig, Setting};
 use highwater_protocol::metadata::ConfigResource;
+use highwater_protocol::sorted::SortedSet;
 use highwater_protocol::{Micros, NodeId};
 use highwater_sim::schedule::BrokerSpec;
-use std::collections::BTreeSet;
 
 /// Brokers of a script that names none.
 const DEFAULT_BROKERS: std::ops::RangeInclusive<u16> = 1..=3;
@@ -174,7 +174,7 @@ impl Lowering<'_> {
     }
 
     fn broker_ids(&mut self) -> Vec<u16> {
-        let mut named: BTreeSet<u16> = BTreeSet::new();
+        let mut named: SortedSet<u16> = SortedSet::new();
         let mut last = Span::default();
         for (_, statement) in self.statements.clone() {
             if let Statement::Brokers { ids, .. } = statement {
@@ -241,7 +241,7 @@ impl Lowering<'_> {
         self.log_dirs(dirs);
     }
 
-    fn take_ids(&mut self, ids: &Spanned<Ids>, named: &mut BTreeSet<u16>) {
+    fn take_ids(&mut self, ids: &Spanned<Ids>, named: &mut SortedSet<u16>) {
         for id in ids.value.iter() {
             if named.len() == BROKERS_MAX && !named.contains(&id) {
                 let problem = Problem::TooMany { thing: Thing::Broker, limit: BROKERS_MAX };
@@ -336,7 +336,7 @@ impl Lowering<'_> {
 
     /// The replicas of one partition: known, and each only once.
     pub(super) fn check_replica_list(&mut self, list: &[u16], span: Span) {
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         for id in list {
             if !self.check_broker(*id, span) {
                 return;

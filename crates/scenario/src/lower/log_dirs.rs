@@ -8,16 +8,16 @@ use crate::diagnostic::{Problem, Thing};
 use crate::keys::Typed;
 use crate::span::{Span, Spanned};
 use highwater_protocol::NodeId;
+use highwater_protocol::sorted::SortedMap;
 use highwater_sim::schedule::{Action, Aimed};
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// What the script says of `log.dirs` and `metadata.log.dir`, by the brokers' places; what is said
 /// later holds.
 #[derive(Default)]
 pub(super) struct LogDirs {
-    logs: BTreeMap<usize, (Vec<String>, Span)>,
-    metadata: BTreeMap<usize, String>,
+    logs: SortedMap<usize, (Vec<String>, Span)>,
+    metadata: SortedMap<usize, String>,
 }
 
 impl LogDirs {

@@ -4,11 +4,11 @@ use super::Lowering;
 use crate::ast::Statement;
 use crate::diagnostic::Problem;
 use highwater_protocol::Time;
-use std::collections::BTreeMap;
+use highwater_protocol::sorted::SortedMap;
 
 impl Lowering<'_> {
     pub(super) fn check_notes(&mut self, end: Time) {
-        let mut seen = BTreeMap::new();
+        let mut seen = SortedMap::new();
         for (line, statement) in self.statements.clone() {
             let Statement::Note { time, .. } = statement else { continue };
             let micros = time.value.micros;

@@ -3,8 +3,8 @@
 use super::Lowering;
 use crate::ast::Statement;
 use crate::diagnostic::Problem;
+use highwater_protocol::sorted::{SortedMap, SortedSet};
 use highwater_sim::schedule::{ACTIVE_CONTROLLER, Action, ActionKind, TimedAction};
-use std::collections::{BTreeMap, BTreeSet};
 
 impl Lowering<'_> {
     /// `actions` are in the order of time, and `lines` has the line of each.
@@ -22,12 +22,12 @@ impl Lowering<'_> {
     }
 
     /// For each such line, the first broker on which it has no effect.
-    fn running_by_line(&self, actions: &[TimedAction], lines: &[u32]) -> BTreeMap<u32, u16> {
+    fn running_by_line(&self, actions: &[TimedAction], lines: &[u32]) -> SortedMap<u32, u16> {
         let combined = || self.environment.combined.iter().map(|node| node.broker);
         // Only a run shows when the `uncertain` ones are down.
-        let (mut down, mut uncertain) = (BTreeSet::new(), BTreeSet::new());
+        let (mut down, mut uncertain) = (SortedSet::new(), SortedSet::new());
         uncertain.extend(self.brokers.iter().filter(|it| it.config.disk_size > 0).map(|it| it.id));
-        let mut running = BTreeMap::new();
+        let mut running = SortedMap::new();
         for (TimedAction { action, .. }, line) in actions.iter().zip(lines) {
             if let Action::Aimed(_) = action {
                 uncertain.extend(self.brokers.iter().map(|spec| spec.id));

@@ -9,10 +9,10 @@ use crate::generation::name_of;
 use crate::keys::{self, Key, Levels, Occasion, Typed, Unsimulated, read_value};
 use crate::libraries::Library;
 use crate::span::{Span, Spanned};
+use highwater_protocol::sorted::SortedSet;
 use highwater_protocol::{Micros, Time, order};
 use highwater_sim::Action;
 use highwater_sim::schedule::{ClientVerb, TimedAction};
-use std::collections::BTreeSet;
 
 #[derive(Clone)]
 pub(super) struct Read {
@@ -25,7 +25,7 @@ impl Lowering<'_> {
     /// Reads `settings` for a place of `level`; what cannot be used is reported and left out.
     pub(super) fn read_settings(&mut self, settings: &[Setting], level: Levels) -> Vec<Read> {
         let mut reads: Vec<Read> = Vec::new();
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         for setting in settings {
             if !seen.insert(setting.key.value.as_str()) {
                 let key = setting.key.value.clone();
@@ -172,7 +172,7 @@ impl Lowering<'_> {
             self.report(key.span, Problem::IgnoredKey { key: key.value });
         }
         order::sort_by_key(&mut harmless, |key| key.span.start);
-        let mut seen = BTreeSet::new();
+        let mut seen = SortedSet::new();
         let names = harmless.iter().map(|key| &key.value).filter(|name| seen.insert(*name));
         let names: Vec<String> = names.map(|name| format!("`{name}`")).collect();
         if let Some(first) = harmless.first() {

@@ -4,16 +4,16 @@ use super::context::Scene;
 use super::logs::record;
 use highwater_protocol::config::CommitMode;
 use highwater_protocol::group::GroupId;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Event, NodeId, Offset, PartitionId};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Groups {
     /// For each partition of `__consumer_offsets`, the offset and the identity of the last record
     /// whose commit was acknowledged. A log that has it has all earlier ones (I4).
-    acknowledged: BTreeMap<PartitionId, (Offset, (i32, NodeId, u64))>,
+    acknowledged: SortedMap<PartitionId, (Offset, (i32, NodeId, u64))>,
     /// How far each group has come in a partition without leaving anything out.
-    reached: BTreeMap<(GroupId, PartitionId), Offset>,
+    reached: SortedMap<(GroupId, PartitionId), Offset>,
     /// Members that were told that there is no committed offset, and may start anywhere.
     uncommitted: Vec<(NodeId, PartitionId)>,
 }

@@ -6,13 +6,13 @@
 use super::context::Scene;
 use super::per_partition::PerPartition;
 use highwater_protocol::log::{Records, UnifiedLog};
+use highwater_protocol::sorted::SortedSet;
 use highwater_protocol::{Event, NodeId, Offset, PartitionChange, PartitionId, RecordBatch};
-use std::collections::BTreeSet;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Logs {
     /// Producers that took a new epoch after a loss: what they repeat may be there twice (R2.40).
-    pub(super) bumped: BTreeSet<NodeId>,
+    pub(super) bumped: SortedSet<NodeId>,
     replicas: PerPartition<Replicas>,
     /// Whether any two logs were ever seen to differ.
     have_differed: bool,
@@ -110,7 +110,7 @@ fn check_log(
     partition: PartitionId,
     log: &UnifiedLog,
     from: Offset,
-    bumped: &BTreeSet<NodeId>,
+    bumped: &SortedSet<NodeId>,
 ) {
     let (start, end) = (log.log_start_offset(), log.log_end_offset());
     let high_watermark = log.high_watermark();
@@ -156,7 +156,7 @@ fn check_producers(
     partition: PartitionId,
     records: &Records,
     from: Offset,
-    bumped: &BTreeSet<NodeId>,
+    bumped: &SortedSet<NodeId>,
 ) {
     let mut later: Vec<(NodeId, u64)> = Vec::new();
     for batch in records.iter().rev() {

@@ -3,18 +3,18 @@
 use crate::world::World;
 use crate::world::layout::Layout;
 use highwater_protocol::metadata::{ConfigKey, MetadataImage, PartitionRegistration};
+use highwater_protocol::sorted::{SortedMap, SortedSet};
 use highwater_protocol::{Event, LeaderRecoveryState, NodeId, PartitionChange, PartitionId};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// Past events after which the protocol guarantees nothing.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Preconditions {
     /// Partitions without any guarantee from now on: after an unclean election, even one that Kafka
     /// doesn't call unclean, or after a leader has forgotten a proposal.
-    unclean: BTreeSet<PartitionId>,
-    isr: BTreeMap<PartitionId, Vec<NodeId>>,
+    unclean: SortedSet<PartitionId>,
+    isr: SortedMap<PartitionId, Vec<NodeId>>,
     /// The smallest effective `min.insync.replicas` a partition ever had.
-    least_min_isr: BTreeMap<PartitionId, i64>,
+    least_min_isr: SortedMap<PartitionId, i64>,
 }
 
 impl Preconditions {

@@ -5,19 +5,19 @@ use super::touched::Touched;
 use highwater_protocol::message::{AlterPartition, AlterPartitionRequest, AlterPartitionResponse};
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::partition::Partition;
+use highwater_protocol::sorted::{SortedMap, SortedSet};
 use highwater_protocol::{
     ChangeCause, Event, LeaderEpoch, NodeId, PartitionChange, PartitionEpoch, PartitionId,
 };
-use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Proposals {
     /// The last that a broker sent, until it is answered or the broker takes another role.
-    sent: BTreeMap<(PartitionId, NodeId), AlterPartition>,
-    epochs: BTreeMap<PartitionId, PartitionEpoch>,
+    sent: SortedMap<(PartitionId, NodeId), AlterPartition>,
+    epochs: SortedMap<PartitionId, PartitionEpoch>,
     /// Partitions whose leader may wait for others than before.
     moving: Touched,
-    informed: BTreeSet<NodeId>,
+    informed: SortedSet<NodeId>,
 }
 
 impl Proposals {

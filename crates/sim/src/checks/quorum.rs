@@ -3,8 +3,8 @@
 use super::context::Scene;
 use highwater_protocol::controller::{Controller, VoterView};
 use highwater_protocol::raft::{Batch, RaftEpoch, RaftRole};
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{NodeId, PartitionId};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 struct Voter<'a> {
@@ -24,7 +24,7 @@ pub(super) struct Quorum {
     /// The voters as they were looked at last.
     seen: Vec<VoterView>,
     /// The leader of each epoch.
-    leaders: BTreeMap<RaftEpoch, Option<NodeId>>,
+    leaders: SortedMap<RaftEpoch, Option<NodeId>>,
 }
 
 impl Quorum {

@@ -4,18 +4,19 @@ use super::availability::check_leaderless;
 use super::context::Scene;
 use super::preconditions::min_insync_replicas;
 use highwater_protocol::metadata::{MetadataImage, PartitionRegistration};
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{BrokerEpoch, Event, LeaderEpoch, NodeId, PartitionChange, PartitionId};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Registrations {
-    last: BTreeMap<PartitionId, Rc<PartitionRegistration>>,
+    last: SortedMap<PartitionId, Rc<PartitionRegistration>>,
     registered: BTreeMap<(PartitionId, LeaderEpoch), NodeId>,
     believed: BTreeMap<(PartitionId, LeaderEpoch), NodeId>,
-    broker_epochs: BTreeMap<NodeId, BrokerEpoch>,
+    broker_epochs: SortedMap<NodeId, BrokerEpoch>,
     /// Brokers in controlled shutdown, and whether a late heartbeat has unfenced them since (R6.9).
-    shutting_down: BTreeMap<NodeId, bool>,
+    shutting_down: SortedMap<NodeId, bool>,
 }
 
 impl Registrations {
@@ -26,7 +27,9 @@ impl Registrations {
                 self.shutting_down.insert(broker, false);
             }
             Event::BrokerUnfenced { broker } => {
-                self.shutting_down.entry(broker).and_modify(|unfenced| *unfenced = true);
+                if let Some(unfenced) = self.shutting_down.get_mut(&broker) {
+                    *unfenced = true;
+                }
             }
             Event::BecameLeader { partition, leader_epoch, .. } => {
                 let node = scene.node;

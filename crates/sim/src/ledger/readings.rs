@@ -9,19 +9,19 @@ use crate::world::World;
 use crate::world::layout::Layout;
 use highwater_protocol::group::GroupId;
 use highwater_protocol::log::Records;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Event, FactId, LeaderEpoch, Offset, PartitionId, RecordBatch, Time};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Readings {
-    pub(super) partitions: BTreeMap<(GroupId, PartitionId), Reading>,
+    pub(super) partitions: SortedMap<(GroupId, PartitionId), Reading>,
     /// Records that a replica has deleted for their age or size. They aren't lost.
     pub(crate) expired: Vec<(PartitionId, RecordBatch)>,
     /// The leader's last log of each deleted partition that had records. They are in `expired` too.
     pub(crate) deleted_logs: Vec<(PartitionId, Records)>,
     pub(super) undecided: Vec<Undecided>,
     /// How many records each member's producer has been given, by its index.
-    forwarded: BTreeMap<u16, u64>,
+    forwarded: SortedMap<u16, u64>,
 }
 
 /// One group in one partition.
@@ -156,7 +156,9 @@ impl Readings {
     }
 
     pub(crate) fn note_commit(&mut self, group: GroupId, partition: PartitionId, offset: Offset) {
-        self.partitions.entry((group, partition)).and_modify(|own| own.committed = offset);
+        if let Some(own) = self.partitions.get_mut(&(group, partition)) {
+            own.committed = offset;
+        }
     }
 
     pub(crate) fn bytes(&self) -> u64 {

@@ -6,8 +6,8 @@ use super::outages::{Outages, UsualWait, clipped, without};
 use super::pieces::AnsweredRange;
 use super::{Answer, DELAY, Interval, Sources, merged};
 use crate::pause::{self, pause};
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Micros, PartitionId, Time};
-use std::collections::BTreeMap;
 
 /// The writes of a producer to one partition, or to all.
 #[derive(Clone, Debug, Default)]
@@ -81,7 +81,7 @@ impl Writer<'_> {
     pub(super) async fn outages(&self, unavailable: &[Vec<Interval>]) -> Outages {
         let now = self.sources.history.now;
         let mut whole = Writes::default();
-        let mut partitions: BTreeMap<PartitionId, Writes> = BTreeMap::new();
+        let mut partitions: SortedMap<PartitionId, Writes> = SortedMap::new();
         for (index, batch) in self.notes().iter().enumerate() {
             if index.is_multiple_of(pause::ITEMS) {
                 pause().await;

@@ -13,10 +13,10 @@ use crate::schedule::{ActionKind, Schedule};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::sorted::{SortedMap, SortedSet};
 use highwater_protocol::{
     Event, FactId, NodeId, Offset, PartitionChange, PartitionId, Time, TopicId,
 };
-use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default)]
 pub struct History {
@@ -59,10 +59,10 @@ pub struct ProgramHistory {
     /// The same, counted again each time that they are fetched.
     pub fetched: Series,
     /// The committed offsets of the groups that only the program names.
-    pub commits: BTreeMap<(PartitionId, GroupId), Series>,
+    pub commits: SortedMap<(PartitionId, GroupId), Series>,
     /// The partitions that it has sent records to, and those that it has asked for records.
-    pub written: BTreeSet<PartitionId>,
-    pub read: BTreeSet<PartitionId>,
+    pub written: SortedSet<PartitionId>,
+    pub read: SortedSet<PartitionId>,
     /// Whether it can connect at all.
     pub is_live: bool,
     /// If so, Kafka's own topics. Any of their partitions may hold one of its groups or ids.

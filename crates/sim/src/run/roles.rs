@@ -3,15 +3,15 @@
 use crate::run::Run;
 use crate::schedule::{Action, Holder, Role};
 use crate::world::layout::Layout;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{NodeId, Time, order};
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lookups {
     /// When a role is to be looked up, and for which action; the next one last.
     pending: Vec<(Time, u32)>,
-    found: BTreeMap<(Time, Role), Option<NodeId>>,
+    found: SortedMap<(Time, Role), Option<NodeId>>,
 }
 
 impl Lookups {

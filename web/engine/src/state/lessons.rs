@@ -10,10 +10,10 @@ use crate::msg::{Effect, Learn, Markdown, Tab};
 use crate::storage;
 use crate::view::Goal;
 use highwater_protocol::Time;
+use highwater_protocol::sorted::SortedSet;
 use highwater_scenario::link;
 use highwater_scenario::presets::fingerprint;
 use highwater_scenario::secrets::mask;
-use std::collections::BTreeSet;
 
 /// The fragment of a lesson's address, before its number.
 const LESSON: &str = "lesson=";
@@ -54,7 +54,7 @@ pub struct Lessons {
     /// Whether the reader has asked for the solution.
     is_solved: bool,
     /// The lesson and the number of each finished step.
-    finished: BTreeSet<(usize, usize)>,
+    finished: SortedSet<(usize, usize)>,
     /// The script of each step that the reader has changed, by [`Lessons::draft_key`].
     drafts: Vec<((usize, usize), AttrValue)>,
     wholes: Wholes<(usize, usize)>,
@@ -76,7 +76,7 @@ impl Lessons {
             Some((step(place)?, script.to_owned().into()))
         };
         let mut parts = progress.split(DRAFT);
-        let mut finished = BTreeSet::new();
+        let mut finished = SortedSet::new();
         finished.extend(parts.next().unwrap_or_default().split(' ').filter_map(step));
         Lessons { finished, drafts: parts.filter_map(draft).collect(), ..Lessons::default() }
     }

@@ -7,10 +7,10 @@ use crate::frame::Frame;
 use crate::options::PanelKind;
 use crate::shapes::Class;
 use crate::topics::ordinary;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::{PartitionHistory, Series};
 use highwater_words::{Wordings, count};
-use std::collections::BTreeMap;
 
 /// Most partitions that get a lane.
 const LANES_MAX: usize = 60;
@@ -77,7 +77,7 @@ pub(super) fn counts(frame: &Frame) -> Vec<Row<'static>> {
     )
 }
 
-fn led(partitions: &[&PartitionHistory], brokers: &[NodeId]) -> BTreeMap<NodeId, Series> {
+fn led(partitions: &[&PartitionHistory], brokers: &[NodeId]) -> SortedMap<NodeId, Series> {
     let mut changes: Vec<(Time, usize, Option<NodeId>)> = Vec::new();
     for (index, partition) in partitions.iter().enumerate() {
         let leaders = partition.changes.iter().map(|c| (c.0, index, c.2.registration.leader));
@@ -85,9 +85,9 @@ fn led(partitions: &[&PartitionHistory], brokers: &[NodeId]) -> BTreeMap<NodeId,
     }
     order::sort_by_key(&mut changes, |change| (change.0, change.1));
     let mut leaders: Vec<Option<NodeId>> = vec![None; partitions.len()];
-    let Some((start, ..)) = changes.first() else { return BTreeMap::new() };
+    let Some((start, ..)) = changes.first() else { return SortedMap::new() };
     let none: Series = [(*start, 0)].into_iter().collect();
-    let mut counts: BTreeMap<NodeId, Series> = BTreeMap::new();
+    let mut counts: SortedMap<NodeId, Series> = SortedMap::new();
     counts.extend(brokers.iter().map(|broker| (*broker, none.clone())));
     for (time, index, leader) in changes {
         let before = std::mem::replace(&mut leaders[index], leader);

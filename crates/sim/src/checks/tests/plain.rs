@@ -9,8 +9,9 @@ use crate::checks::{Checks, INSPECTION_INTERVAL};
 use crate::world::layout::Layout;
 use crate::world::{Turn, World};
 use highwater_protocol::broker::ReplicaView;
+use highwater_protocol::sorted::SortedSet;
 use highwater_protocol::{NodeId, Offset, PartitionId, Time};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 pub(crate) fn read_turn(checks: &mut Checks, layout: &Layout, world: &World, turn: Turn) {
     checks.turns += 1;
@@ -68,7 +69,7 @@ pub(crate) fn inspect(checks: &mut Checks, layout: &Layout, world: &World) {
 }
 
 /// An idempotent producer's records are there once and in order.
-fn check_producers(scene: &mut Scene, replica: &ReplicaView, bumped: &BTreeSet<NodeId>) {
+fn check_producers(scene: &mut Scene, replica: &ReplicaView, bumped: &SortedSet<NodeId>) {
     let mut next: BTreeMap<NodeId, u64> = BTreeMap::new();
     for batch in replica.records.iter() {
         let producer = batch.producer;
