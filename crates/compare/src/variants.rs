@@ -122,6 +122,7 @@ fn majority_quorum(schedule: &Schedule, subject: Subject<'_>) -> Schedule {
     changed.brokers.clear();
     changed.environment.combined.clear();
     changed.consumers.clear();
+    changed.limits.clear();
     changed.environment.groups.names.clear();
     let config = &mut changed.controller_config;
     config.controller_quorum_fetch_timeout_ms = config.broker_session_timeout_ms;

@@ -164,6 +164,7 @@ impl Assessment {
         let is_untested = matches!(self.first(), Conclusion::Empty | Conclusion::NotGuaranteed(_));
         self.last_state.is_well()
             && self.stopped.is_none()
+            && !self.notices.iter().any(|notice| matches!(notice, Notice::Undecided(..)))
             && (self.tone() == Tone::Good || is_untested && !self.tone().is_harmful())
     }
 

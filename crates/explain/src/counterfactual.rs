@@ -27,7 +27,7 @@ mod writer;
 pub use advisor::{Advisor, Work};
 pub(crate) use change::{Burden, Tier};
 pub use change::{Change, Owner};
-use highwater_sim::ledger::DELAY;
+use highwater_sim::ledger::{DELAY, LimitResult};
 pub(crate) use price::GroupPrice;
 pub use price::Price;
 pub use writer::AdviceWriter;
@@ -78,6 +78,11 @@ impl Harm {
 
     /// How much of it is left after a change, with what the change has turned it into.
     pub fn left(self, before: &Scorecards, after: &Scorecards) -> u64 {
+        // A limit that is left undecided hasn't held.
+        if self.card(after).is_some_and(|it| it.limit(self.kind, LimitResult::Undecided).is_some())
+        {
+            return self.amount(before).max(self.amount(after));
+        }
         let instead = |cards| {
             self.card(cards).map_or(0, |card| match self.kind {
                 Kind::Repeated => card.left_to_repeat,

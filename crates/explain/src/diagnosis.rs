@@ -27,7 +27,7 @@ use std::sync::Arc;
 
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::DELAY;
-use highwater_sim::ledger::harms::{Harm, Kind};
+use highwater_sim::ledger::harms::{Harm, Kind, Owner};
 use highwater_sim::waits::{WaitKind, Waiter};
 use highwater_sim::{Action, ActionKind};
 
@@ -347,7 +347,9 @@ impl Why<'_> {
                 let causes = self.causes_of_wait(kind, rows, waits);
                 let is_known = causes.first().is_some_and(|cause| cause.rule != Rule::Unlisted);
                 // Writes that fail at once have waited for nothing.
-                match harms.get(Kind::Failed).filter(|_| kind == Kind::Writes && !is_known) {
+                let is_of_writes =
+                    kind == Kind::Writes || kind.is_limit() && kind.owner() == Owner::Producer;
+                match harms.get(Kind::Failed).filter(|_| is_of_writes && !is_known) {
                     Some(failed) => {
                         let mut failures = self.causes_of_failures(failed);
                         failures

@@ -9,6 +9,7 @@ mod faults;
 pub mod figures;
 pub mod groups;
 pub mod headline;
+mod limits;
 mod names;
 mod pace;
 pub mod rolling;

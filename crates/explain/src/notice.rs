@@ -9,7 +9,8 @@ use highwater_protocol::transaction::Ending;
 use highwater_protocol::{Event, Micros, NodeId, Time};
 use highwater_scenario::{Lang, Names};
 use highwater_sim::ledger::harms::{Operation, Throttled};
-use highwater_sim::ledger::{Answer, Ledger};
+use highwater_sim::ledger::{Answer, Ledger, LimitResult, Measured};
+use highwater_sim::waits::Waiter;
 use highwater_sim::{ActionTarget, Run, TraceEvent, WorldEvent};
 use highwater_trials::Fault;
 use highwater_words::{CauseTexts, bytes};
@@ -42,6 +43,8 @@ pub(crate) enum Notice {
         time: Time,
         committed: Option<Time>,
     },
+    /// The first limit of the script that neither held nor was exceeded, and its client's name.
+    Undecided(Measured, String),
     /// A throttle keeps a replica of this partition out of the ISR.
     Throttled {
         partition: String,
@@ -98,6 +101,7 @@ impl Notice {
         let more = [
             open_commit(run),
             timed_out(run),
+            undecided(run, ledger),
             full_disks(run),
             filling(run),
             recovering(run),
@@ -118,6 +122,7 @@ impl Notice {
             && !matches!(
                 self,
                 Notice::NoEffect { .. }
+                    | Notice::Undecided(..)
                     | Notice::OnTheirWay { .. }
                     | Notice::DisksFull(_)
                     | Notice::DiskFills { .. }
@@ -142,7 +147,7 @@ impl Notice {
     /// the one that the script is about.
     pub(crate) fn is_minor(&self) -> bool {
         let is_vacant = matches!(self, Notice::NoEffect { vacant: Some(_), .. });
-        !self.is_harm() && !self.is_limit() && !is_vacant
+        !self.is_harm() && !self.is_limit() && !is_vacant && !matches!(self, Notice::Undecided(..))
     }
 
     pub(crate) fn clause(&self, lang: Lang) -> String {
@@ -179,6 +184,7 @@ impl Notice {
                 t.disk_fills(&broker.to_string(), &count(*percent))
             }
             Notice::OnTheirWay { records } => t.on_their_way(&count(*records)),
+            Notice::Undecided(measured, name) => crate::limits::clause(measured, name, lang),
             Notice::SharedLink => t.shared_link.to_owned(),
             Notice::Deleted { topic } => t.topic_deleted(topic),
             Notice::Grown { topic } => t.topic_grown(topic),
@@ -229,6 +235,13 @@ pub(crate) fn on_their_way(run: &Run, ledger: &Ledger) -> Option<Notice> {
     let (oldest, _) = all.clone().filter_map(|records| records.answered).min()?;
     let records = all.map(|records| records.count).sum();
     (run.now().since(oldest) > OVERDUE).then_some(Notice::OnTheirWay { records })
+}
+
+fn undecided(run: &Run, ledger: &Ledger) -> Option<Notice> {
+    let mut all = ledger.limits.iter().map(|it| it.measured);
+    let first = all.find(|it| it.result == LimitResult::Undecided && !run.is_partial())?;
+    let name = run.schedule().waiter_name(Waiter::of(first.limit.kind(), first.limit.of)?)?;
+    Some(Notice::Undecided(first, name.to_owned()))
 }
 
 fn full_disks(run: &Run) -> Option<Notice> {

@@ -38,7 +38,8 @@ pub struct HarmReport {
     /// The producer, the consumer, the group, or the partition without a working leader.
     pub subject: String,
     /// Number of records, or microseconds of outages, of slow writes or without a working leader.
-    /// For `behind` and `lagging`, the records that waited too long.
+    /// For `behind` and `lagging`, the records that waited too long. For a limit, the value that
+    /// exceeds it.
     pub amount: u64,
     /// The problem in words.
     pub text: String,

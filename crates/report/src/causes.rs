@@ -14,7 +14,8 @@ pub struct CauseReport {
     /// `skipped`, `repeated`, `idle`, `never_read`, `member_failed`, `commits_stuck`, `behind`,
     /// `offset_went_back`, `offset_beyond_end`, `processed_and_gone`, `processed_out_of_order`,
     /// `unwritten` or `written_again`; of transactions `hanging`, `exposed`, `aborted`,
-    /// `read_aborted` or `producer_failed`. More can be added.
+    /// `read_aborted` or `producer_failed`; of limits `write_limit`, `read_limit`, `idle_limit`,
+    /// `p99_limit`, `latency_limit` or `lag_limit`. More can be added.
     pub harm: String,
     /// The script's lines of all faults that are named for it, ascending. Empty if it needs none.
     pub lines: Vec<u32>,

@@ -16,6 +16,7 @@ pub mod expect;
 mod facts;
 mod groups;
 pub mod guarantee;
+mod limits;
 mod luck;
 pub mod metrics;
 pub mod program;
@@ -122,6 +123,9 @@ pub struct Report {
     pub restarts: Option<Vec<RestartReport>>,
     /// The script's expectations.
     pub expects: Vec<ExpectReport>,
+    /// The script's limits on outages, latency and lag; only for scripts that have any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub limits: Option<Vec<limits::LimitReport>>,
     /// Kafka metrics that changed.
     pub metrics: Vec<MetricReport>,
     /// Hash over everything that happened; equal runs have equal hashes.
@@ -426,6 +430,7 @@ impl Report {
             availability: records::availability(run, ledger, &names),
             restarts: changes::restarts(run, ledger, &names),
             expects,
+            limits: limits::of(analysis),
             metrics: metrics::metrics(plan, run, &names),
             trace_hash: trace_hash(run),
             events: run.events(),

@@ -131,6 +131,16 @@ pub(crate) enum SkipCauseWord {
     CommittedEarly,
 }
 
+/// What became of a limit.
+#[derive(Serialize)]
+#[serde(remote = "highwater_sim::ledger::LimitResult", rename_all = "snake_case")]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub(crate) enum LimitResultWord {
+    Held,
+    Undecided,
+    Exceeded,
+}
+
 /// How much a change helps.
 #[derive(Serialize)]
 #[serde(remote = "highwater_explain::counterfactual::Helps", rename_all = "snake_case")]

@@ -7,7 +7,7 @@ mod logs;
 mod runs;
 
 use crate::ast::{Comparison, Expected, Measure};
-use crate::literal::Duration;
+use crate::literal::{Duration, TimeUnit};
 use crate::{Expectation, Subject};
 use highwater_protocol::{
     ErrorCode, Event, FactId, Micros, NodeId, PartitionId, Time, TopicId, order,
@@ -445,7 +445,12 @@ impl fmt::Display for Observed {
             Observed::None => f.write_str("none"),
             Observed::All => f.write_str("all"),
             Observed::Number(number) => number.fmt(f),
-            Observed::Duration(length) => Duration::from_micros(length.0).fmt(f),
+            Observed::Duration(Micros(micros @ 1..1_000_000)) => {
+                Duration { micros: *micros, unit: TimeUnit::Milli }.fmt(f)
+            }
+            Observed::Duration(length) => {
+                Duration { micros: length.0, unit: TimeUnit::Second }.fmt(f)
+            }
             Observed::Set(runs) if runs.is_empty() => f.write_str("none"),
             Observed::Set(runs) => {
                 let one_or_many =

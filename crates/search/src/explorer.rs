@@ -157,9 +157,12 @@ impl Explorer {
         let mut tried =
             if is_first(number) { self.tried(self.start()) } else { self.fail(number).await };
         trying::set(&self.script, &tried.faults);
-        // An added failure leaves records at risk only because the run ends before it is over.
-        let counts =
-            |own: &Harm| is_first(number) || !matches!(own, Harm::Grave(harms::Kind::AtRisk, _));
+        // An added failure leaves records at risk, or a limit undecided, only because the run ends
+        // before it is over.
+        let counts = |own: &Harm| {
+            is_first(number)
+                || !matches!(own, Harm::Grave(harms::Kind::AtRisk, _) | Harm::Undecided)
+        };
         tried.harm = self.judge(&mut tried.run).await.filter(counts);
         trying::clear();
         tried

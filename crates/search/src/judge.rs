@@ -5,17 +5,20 @@ use highwater_protocol::config::Features;
 use highwater_report::expect;
 use highwater_scenario::ast::Measure;
 use highwater_scenario::{Expectation, Plan};
+use highwater_sim::ledger::LimitResult;
 use highwater_sim::ledger::harms::{self, Kind};
 use highwater_sim::pause::at_once;
 use highwater_sim::{Outcome, ProducerOutcome, Recording, Run, Schedule, Violation};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Harm {
-    /// A grave harm of the ledger's, and its amount.
+    /// A grave harm of the ledger's or an exceeded limit, and its amount.
     Grave(Kind, u64),
     Violated(Violation),
     /// An expectation that failed, without the word `expect`.
     Unmet(String),
+    /// A limit neither held nor was exceeded.
+    Undecided,
 }
 
 impl Harm {
@@ -29,8 +32,7 @@ impl Harm {
         match (self, other) {
             (Harm::Grave(own, _), Harm::Grave(other, _)) => own == other,
             (Harm::Violated(own), Harm::Violated(other)) => own.check == other.check,
-            (Harm::Unmet(own), Harm::Unmet(other)) => own == other,
-            _ => false,
+            _ => self == other,
         }
     }
 }
@@ -73,12 +75,30 @@ impl Looks {
             return violated();
         }
         let outcome = run.outcome();
-        let unmet =
-            || expectations.iter().find(|expectation| !expect::holds(expectation, run, &outcome));
+        let mut others = expectations.iter().filter(|it| it.limits().is_empty());
+        let mut unmet = || others.find(|expectation| !expect::holds(expectation, run, &outcome));
         let unmet = || unmet().map(|expectation| Harm::Unmet(expectation.text.clone()));
         let of_kinds = |kinds: &[Kind]| kinds.iter().find_map(|kind| grave(*kind, run, &outcome));
-        of_kinds(&FIRST).or_else(violated).or_else(unmet).or_else(|| of_kinds(&other_grave()))
+        let worst = of_kinds(&FIRST).or_else(violated).or_else(unmet);
+        // Records at risk are often no finding, and must not hide a limit then.
+        match worst.or_else(|| of_limits(run)) {
+            open @ (None | Some(Harm::Undecided)) => of_kinds(&other_grave()).or(open),
+            worst => worst,
+        }
     }
+}
+
+/// The worst limit that was exceeded, or else that one is undecided.
+fn of_limits(run: &Run) -> Option<Harm> {
+    run.schedule().limits.first()?;
+    let ledger = at_once(run.ledger_of_harms());
+    let all = ledger.limits.iter().map(|it| it.measured);
+    let over = all.clone().filter(|it| it.result == LimitResult::Exceeded);
+    let worst = over.min_by_key(|it| it.limit.kind());
+    let undecided = all.clone().any(|it| it.result == LimitResult::Undecided);
+    worst
+        .map(|it| Harm::Grave(it.limit.kind(), it.amount()))
+        .or(undecided.then_some(Harm::Undecided))
 }
 
 /// The grave harms that say more than a violated guarantee. Records are often skipped because

@@ -39,6 +39,10 @@ impl Finding {
                 sentences.insert(0, what);
             }
             Harm::Unmet(text) => sentences.insert(0, t.unmet(text)),
+            Harm::Undecided => {
+                let failed = run.expectations().into_iter().find(|it| !it.holds);
+                sentences.splice(..0, failed.map(|it| t.unmet(&it.text)));
+            }
         }
         sentences.truncate(2);
         sentences
@@ -87,6 +91,9 @@ impl Remedies {
         let told = |(trial, report): &(Trial, Report)| {
             let result = match report.findings.is_empty() {
                 true => t.safe(&count(report.schedules), &faults),
+                false if report.findings[0].harm.kind().is_limit() => {
+                    t.still_over(&count(report.schedules), &faults)
+                }
                 false if is_skip(report) => t.still_skips(&count(report.schedules), &faults),
                 false => t.not_safe(&count(report.schedules), &faults),
             };
@@ -98,7 +105,9 @@ impl Remedies {
     /// What to say after them, if none of the settings is enough.
     pub fn conclusion(&self, lang: Lang) -> Option<&'static str> {
         let is_enough = |(_, report): &(Trial, Report)| report.findings.is_empty();
-        (!self.tried.iter().any(is_enough)).then_some(texts(lang).advice.none_safe)
+        let t = texts(lang).advice;
+        let none = if self.advice.harm.kind.is_limit() { t.none_within } else { t.none_safe };
+        (!self.tried.iter().any(is_enough)).then_some(none)
     }
 }
 
@@ -135,6 +144,8 @@ impl Search {
                     own.has_transactions() && own.features.leaderless_markers_are_skipped
                 });
                 let skips = skips.map(|_| t.skips_markers.to_owned());
+                let has_limits = schedule.as_ref().is_some_and(|own| !own.limits.is_empty());
+                let limits = has_limits.then(|| t.within_limits.to_owned());
                 let weak = schedule.filter(has_weak_acks).map(|_| t.weak.to_owned());
                 let racks = match (has_racks, budget.has(Kind::Rack)) {
                     (true, false) => Some(t.without_racks.to_owned()),
@@ -143,7 +154,8 @@ impl Search {
                 };
                 let power_loss = budget.has(Kind::PowerLoss) || has_racks && budget.has(Kind::Rack);
                 let without = (!power_loss).then(|| t.without_power_loss.to_owned());
-                let all = [Some(nothing), skips, too_short, without, racks, Some(covered), weak];
+                let all =
+                    [Some(nothing), limits, skips, too_short, without, racks, Some(covered), weak];
                 all.into_iter().flatten().collect()
             }
             _ if self.looks_for_skips() && report.findings.iter().all(Finding::is_loss) => {

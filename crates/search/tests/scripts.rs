@@ -24,6 +24,30 @@ fn first(search: &Search, report: &Report) -> Finding {
     search.shrunk(report.findings.first().expect("something is found"))
 }
 
+#[test]
+fn a_failure_that_exceeds_a_limit_is_found() {
+    let script = cluster("acks=all") + "expect write outage of web < 5s\n";
+    let search_it = search(&script, "crash=1", 200);
+    let found = first(&search_it, &search_it.run(1, |_| {}));
+    assert!(matches!(found.harm, Harm::Grave(Kind::WriteLimit, 5_000_000..)), "{found:?}");
+    assert!(found.script.contains("crash broker"), "{}", found.script);
+    let said = found.sentences(highwater_scenario::Lang::En);
+    assert!(said[0].contains("your limit is 5 s"), "{said:?}");
+}
+
+#[test]
+fn an_outage_that_the_end_cuts_short_is_no_finding() {
+    let script = cluster("acks=all") + "expect write outage of web < 60s\n";
+    assert_eq!(search(&script, "crash=1", 100).run(1, |_| {}).findings, []);
+}
+
+#[test]
+fn a_limit_that_the_script_leaves_untested_is_found() {
+    let script = cluster("acks=all") + "producer idle\nexpect max latency of idle < 1s\n";
+    let search_it = search(&script, "crash=1", 10);
+    assert_eq!(first(&search_it, &search_it.run(1, |_| {})).harm, Harm::Undecided);
+}
+
 /// With `acks=1` a crash is enough, if it comes right after a burst of records. Without bursts the
 /// followers of this cluster are always ready for the next batch.
 #[test]

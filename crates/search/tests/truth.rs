@@ -9,6 +9,7 @@ mod diagnosis;
 mod found;
 mod green;
 mod groups;
+mod limits;
 mod lives;
 mod luck;
 mod phases;

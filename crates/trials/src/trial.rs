@@ -88,7 +88,9 @@ impl Original {
         // A loss is final once the cluster has settled. The fate of other records can change later.
         let horizon = |harm: &Harm| {
             let last = harm.parts.iter().map(|part| part.when.1).max();
-            last.filter(|_| harm.kind.is_time() || harm.kind == Kind::Lost)
+            // A percentile needs all records.
+            let ends = harm.kind.is_time() && harm.kind != Kind::P99Limit;
+            last.filter(|_| ends || harm.kind == Kind::Lost)
                 .map_or(end, |last| end.min(last + DELAY * 2))
         };
         Original {

@@ -20,7 +20,7 @@ export interface Advice {
   harm: HarmKind;
   /** The producer, the consumer, the group, or the partition without a working leader. */
   subject: string;
-  /** Number of records, or microseconds of outages, of slow writes or without a working leader. For `behind` and `lagging`, the records that waited too long. */
+  /** Number of records, or microseconds of outages, of slow writes or without a working leader. For `behind` and `lagging`, the records that waited too long. For a limit, the value that exceeds it. */
   amount: number;
   /** The problem in words. */
   text: string;
@@ -107,7 +107,7 @@ export interface Broker {
 
 /** The causes of one harm. Each was confirmed by running the script with a change. */
 export interface Cause {
-  /** `lost`, `at_risk`, `duplicated`, `reordered`, `diverged`, `failed`, `writes`, `slow`, `leaderless`, `reads`, `lagging`, `missed`, `read_and_gone` or `unfinished`; of groups `skipped`, `repeated`, `idle`, `never_read`, `member_failed`, `commits_stuck`, `behind`, `offset_went_back`, `offset_beyond_end`, `processed_and_gone`, `processed_out_of_order`, `unwritten` or `written_again`; of transactions `hanging`, `exposed`, `aborted`, `read_aborted` or `producer_failed`. More can be added. */
+  /** `lost`, `at_risk`, `duplicated`, `reordered`, `diverged`, `failed`, `writes`, `slow`, `leaderless`, `reads`, `lagging`, `missed`, `read_and_gone` or `unfinished`; of groups `skipped`, `repeated`, `idle`, `never_read`, `member_failed`, `commits_stuck`, `behind`, `offset_went_back`, `offset_beyond_end`, `processed_and_gone`, `processed_out_of_order`, `unwritten` or `written_again`; of transactions `hanging`, `exposed`, `aborted`, `read_aborted` or `producer_failed`; of limits `write_limit`, `read_limit`, `idle_limit`, `p99_limit`, `latency_limit` or `lag_limit`. More can be added. */
   harm: string;
   /** The script's lines of all faults that are named for it, ascending. Empty if it needs none. */
   lines: number[];
@@ -592,7 +592,7 @@ export interface Expect {
 }
 
 /** The kind of an explained event. */
-export type ExplanationKind = "at_risk" | "commits_stuck" | "consumer_failed" | "delivery" | "diverged" | "duplicated" | "elected" | "elr_shrunk" | "fenced" | "group_behind" | "group_never_read" | "group_stopped" | "high_watermark_held" | "isr_expanded" | "isr_shrunk" | "lagging" | "late" | "leader_lost" | "lost" | "missed" | "no_controller" | "node_created" | "node_deleted" | "offset_beyond_end" | "offset_went_back" | "pending" | "position_reset" | "power_lost" | "processed_and_gone" | "proposal_refused" | "reads_stopped" | "reassigned" | "refused" | "registration_refused" | "repeated" | "retried" | "shutting_down" | "skipped" | "stopped_itself" | "truncated" | "unavailable" | "unfenced";
+export type ExplanationKind = "at_risk" | "commits_stuck" | "consumer_failed" | "delivery" | "diverged" | "duplicated" | "elected" | "elr_shrunk" | "fenced" | "group_behind" | "group_never_read" | "group_stopped" | "high_watermark_held" | "idle_limit" | "isr_expanded" | "isr_shrunk" | "lag_limit" | "lagging" | "late" | "latency_limit" | "leader_lost" | "lost" | "missed" | "no_controller" | "node_created" | "node_deleted" | "offset_beyond_end" | "offset_went_back" | "p99_limit" | "pending" | "position_reset" | "power_lost" | "processed_and_gone" | "proposal_refused" | "read_limit" | "reads_stopped" | "reassigned" | "refused" | "registration_refused" | "repeated" | "retried" | "shutting_down" | "skipped" | "stopped_itself" | "truncated" | "unavailable" | "unfenced" | "write_limit";
 
 /** Something that happened, and why. */
 export interface Explanation {
@@ -662,7 +662,7 @@ export interface GroupPartition {
 export type GuaranteeState = "kept" | "broken" | "not_promised";
 
 /** The kind of a problem. */
-export type HarmKind = "aborted" | "at_risk" | "behind" | "commits_stuck" | "diverged" | "duplicated" | "failed" | "idle" | "lagging" | "leaderless" | "looping" | "lost" | "member_failed" | "misdecided" | "missed" | "never_read" | "offset_beyond_end" | "offset_went_back" | "processed_and_gone" | "processed_out_of_order" | "producer_failed" | "read_aborted" | "read_and_gone" | "reordered" | "repeated" | "skipped" | "throttled" | "unfinished" | "unread" | "unwritten" | "waited" | "written_again";
+export type HarmKind = "aborted" | "at_risk" | "behind" | "commits_stuck" | "diverged" | "duplicated" | "failed" | "idle" | "idle_limit" | "lag_limit" | "lagging" | "latency_limit" | "leaderless" | "looping" | "lost" | "member_failed" | "misdecided" | "missed" | "never_read" | "offset_beyond_end" | "offset_went_back" | "p99_limit" | "processed_and_gone" | "processed_out_of_order" | "producer_failed" | "read_aborted" | "read_and_gone" | "read_limit" | "reordered" | "repeated" | "skipped" | "throttled" | "unfinished" | "unread" | "unwritten" | "waited" | "write_limit" | "written_again";
 
 /** A heading in the menu of examples. */
 export type Heading = "start" | "lost" | "stopped" | "leaders" | "slow" | "groups" | "delivery" | "history";
@@ -765,6 +765,31 @@ export interface LessonStep {
   /** The explanation, for when the reader has guessed or has reached the goals. */
   after: Block[];
 }
+
+/** A limit on one client's outages, latency or lag. */
+export interface Limit {
+  /** Line of the script. A line without a subject has an entry for each client. */
+  line: number;
+  /** The harm if it is exceeded: `write_limit`, `read_limit`, `idle_limit` for a group's read outage, `p99_limit`, `latency_limit` or `lag_limit`. */
+  harm: HarmKind;
+  /** Name of the producer, consumer or group. */
+  of: string;
+  /** Microseconds; records for `lag_limit`. */
+  bound: number;
+  /** Whether the bound itself is allowed. */
+  inclusive: boolean;
+  /** What the run had, in the same unit; null if there was nothing to measure. */
+  value: number | null;
+  /** Records that failed, or had waited too long by the end. They exceed a limit on latency, but aren't in `value`. */
+  unacknowledged: number;
+  /** `held`, `exceeded`, or `undecided` if there was nothing to measure or the run ended in a wait. */
+  result: LimitResult;
+  /** Each time that exceeded it: from, to. */
+  times: [number, number][];
+}
+
+/** What became of a limit. */
+export type LimitResult = "held" | "undecided" | "exceeded";
 
 /** A page to read. */
 export interface Link {
@@ -1265,6 +1290,8 @@ export interface Report {
   facts?: Fact[];
   /** Consumer groups; only for scripts with `group.id`. */
   groups?: ConsumerGroup[];
+  /** The script's limits on outages, latency and lag; only for scripts that have any. */
+  limits?: Limit[];
   /** Rolling restarts, broker by broker; only for scripts with `roll`. */
   restarts?: Restart[];
   /** With `--at TIME`: the cluster at that instant. */

@@ -2007,6 +2007,9 @@ advice-safe = The same search with it: nothing found in { $count } schedules wit
 # $count, $faults
 advice-not-safe = Not enough: other failures still lose records, found after { $count } schedules with up to { $faults }.
 advice-none-safe = None of these changes prevents every loss that the search finds.
+# $count, $faults
+advice-still-over = Not enough: other failures still exceed a limit, found after { $count } schedules with up to { $faults }.
+advice-none-within = None of these changes keeps your limits under all failures that the search finds.
 advice-nothing = Nothing to prevent: no record was lost, duplicated or refused, and neither a client nor a leader was out for more than 1 s.
 # Between two settings
 advice-effect-also = { " " }and{ " " }
@@ -2169,6 +2172,7 @@ search-members =
 # $schedules, $faults
 search-nothing-skipped = No loss and no skipped record found in { $schedules } schedules with up to { $faults }, and Kafka's guarantees held. This isn't a proof: other schedules can still lose or skip records.
 search-only-losses = The search went on after this loss. No group skipped a record in { $schedules } schedules.
+search-within-limits = No schedule exceeded your limits.
 search-skips-markers = Atomic transactions are not among these guarantees: this release can skip a marker (KAFKA-20734).
 
 ## Verdict of a run
@@ -2240,6 +2244,24 @@ verdict-more-slowed =
         [one] { $clause }; { $count } more client had long waits
        *[other] { $clause }; { $count } more clients had long waits
     }
+# $what, $who, $value, $limit
+verdict-over-limit = { $what } of { $who } was { $value }, and your limit is { $limit }
+# $what, $who, $limit, $count
+verdict-unacknowledged =
+    { $count ->
+        [one] { $what } of { $who } exceeds your limit of { $limit }: { $count } write failed, or was overdue at the end
+       *[other] { $what } of { $who } exceeds your limit of { $limit }: { $count } writes failed, or were overdue at the end
+    }
+# $clause, $count
+verdict-more-over-limit =
+    { $count ->
+        [one] { $clause }; { $count } more client exceeded its limit
+       *[other] { $clause }; { $count } more clients exceeded their limits
+    }
+# $what, $who
+verdict-limit-unmeasured = your limit on { $what } of { $who } was not tested: there was nothing to measure
+# $what, $who
+verdict-limit-undecided = your limit on { $what } of { $who } is undecided: the run ended before its last records got through
 # $name, $partitions, $length
 verdict-write-outage = writes stopped { $length }
 # $name, $partitions, $length
@@ -3183,6 +3205,9 @@ chart-mark-loop = starts over at { $offset }
 chart-mark-went-back = offset falls from { $offset }
 chart-mark-beyond = offset { $offset } is past the end
 chart-mark-slow = slow writes, { $length }
+chart-mark-outage-limit = outage over your limit
+chart-mark-latency-limit = latency over your limit
+chart-mark-lag-limit = lag over your limit
 chart-mark-stuck = commits fail for { $length }
 chart-mark-leaderless = no working leader for { $length }
 chart-mark-unfinished = not finished
@@ -6408,6 +6433,12 @@ harm-slow = slow writes
 harm-commits-stuck = no commits
 harm-behind = read slowly
 harm-lagging = read slowly
+harm-write-limit = write outage over limit
+harm-read-limit = read outage over limit
+harm-idle-limit = read outage over limit
+harm-p99-limit = p99 latency over limit
+harm-latency-limit = max latency over limit
+harm-lag-limit = max lag over limit
 harm-leaderless = no leader
 harm-read-and-gone = read and gone
 harm-processed-and-gone = processed and gone
@@ -6984,6 +7015,7 @@ reason-whole-poll = It covers a whole poll: max.poll.records ({ $count }).
 reason-lost-marker = The partition lacks the transaction's marker, and no coordinator will send one.
 # $capacity, $rate
 reason-too-slow = The group handles only { $capacity } of { $rate } records a second.
+reason-lingers = The producer holds each batch back for up to linger.ms ({ $length }).
 # $count, $partitions
 reason-idle-members =
     { $count ->
@@ -7252,6 +7284,12 @@ saw-lagging =
         [one] { $amount } record read late
        *[other] { $amount } records read late
     }
+saw-write-limit = write outage of { $amount }, over your limit
+saw-read-limit = read outage of { $amount }, over your limit
+saw-idle-limit = read outage of { $amount }, over your limit
+saw-p99-limit = p99 latency of { $amount }, over your limit
+saw-latency-limit = max latency of { $amount }, over your limit
+saw-lag-limit = max lag of { $amount }, over your limit
 # $amount
 saw-read-and-gone =
     { $amount ->
@@ -7509,6 +7547,13 @@ remedy-the-failures = the failed writes
 remedy-the-wait = the time without writes
 remedy-the-slowdown = the time of slow writes
 remedy-the-backlog = the number of records that wait long
+remedy-the-write-outage = the longest write outage
+remedy-the-read-outage = the longest read outage
+remedy-the-p99-latency = the p99 latency
+remedy-the-max-latency = the highest latency
+remedy-the-max-lag = the highest lag
+remedy-limit-holds = your limit holds then
+remedy-still-over = { $gain }, still over your limit
 remedy-the-records = the harm
 # $gain, $name
 remedy-for-one = { $gain } for { $name }

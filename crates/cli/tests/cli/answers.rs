@@ -8,6 +8,7 @@ mod language;
 mod limits;
 mod luck;
 mod mechanisms;
+mod own_limits;
 mod readers;
 mod records;
 mod remedies;

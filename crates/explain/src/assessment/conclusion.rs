@@ -4,8 +4,8 @@ use highwater_protocol::group::GroupId;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::{Acks, Time};
 use highwater_scenario::Names;
-use highwater_sim::ledger::Ledger;
 use highwater_sim::ledger::harms::{Figure, Harms, Impact, Kind, Owner, Severity};
+use highwater_sim::ledger::{Ledger, Measured};
 use highwater_sim::{Action, ActionKind, ActionTarget, Run};
 
 use super::past_actions;
@@ -135,7 +135,10 @@ impl Conclusion {
     pub(crate) fn says_nothing_of_data(&self) -> bool {
         let Conclusion::Harm(StatedHarm { impact, .. }) = self else { return false };
         !matches!(impact.kind, Kind::Lost | Kind::AtRisk | Kind::Unwritten)
-            && impact.figure != Figure::NoWrites
+            && !matches!(
+                impact.figure,
+                Figure::NoWrites | Figure::Limit(Measured { value: None, .. })
+            )
     }
 }
 

@@ -41,6 +41,7 @@ impl Measure {
         Measure::Harm(match kind {
             Kind::Idle => Kind::Reads,
             Kind::Lagging => Kind::Behind,
+            Kind::IdleLimit => Kind::ReadLimit,
             other => other,
         })
     }

@@ -152,7 +152,8 @@ impl Advisor {
         let is_cured =
             || advice.singles.iter().any(|it| it.cures(advice) && !it.weakens_durability);
         let is_early = |(candidate, edit): &(Candidate, Edit)| {
-            *candidate != Candidate::Other && edit[0].tier() == Tier::Beforehand
+            let may_lead = edit[0].tier() == Tier::Beforehand || advice.harm.kind.is_limit();
+            *candidate != Candidate::Other && may_lead
         };
         place > self.current
             || place == self.current && self.waiting.iter().any(is_early) && !is_cured()
@@ -202,7 +203,8 @@ impl Advisor {
         let Advice { harm, singles, .. } = &self.advice[self.current];
         if candidate == Candidate::Pair {
             // A wait can seldom be prevented, so it is enough to shorten it.
-            let enough = if harm.kind.is_wait() { Helps::Partly } else { Helps::Fully };
+            let is_wait = harm.kind.is_wait() && !harm.kind.is_limit();
+            let enough = if is_wait { Helps::Partly } else { Helps::Fully };
             return singles.iter().all(|single| match single.weakens_durability {
                 true => !single.changes.iter().all(|change| edit.contains(change)),
                 false => single.helps > enough,

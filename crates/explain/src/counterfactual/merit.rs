@@ -82,6 +82,7 @@ impl Trial {
         self.helps == Helps::Fully
             || self.helps == Helps::Partly
                 && !is_of_data(advice.harm.kind)
+                && !advice.harm.kind.is_limit()
                 && (fails_no_more || self.nearly_ends(advice.harm, &advice.before))
     }
 

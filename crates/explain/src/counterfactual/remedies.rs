@@ -4,6 +4,7 @@
 mod clients;
 mod cluster;
 mod faults;
+mod limits;
 mod operator;
 mod rules;
 mod storage;
@@ -58,7 +59,7 @@ impl<'a> Remedies<'a> {
             }
             Remedy::LeaveOut(action) => vec![self.leave_out(action, kind)],
         });
-        let edits = edits.chain(self.against_faults(kind));
+        let edits = edits.chain(self.against_limit(kind)).chain(self.against_faults(kind));
         let is_known = |change: &Change| {
             change.library(self.schedule()).is_none_or(|it| !it.lacks(change.setting().0))
         };
@@ -72,6 +73,7 @@ impl<'a> Remedies<'a> {
 
     fn against_rule(&self, cause: &RootCause) -> Vec<Edit> {
         let mut all = self.of_rule(cause);
+        all.extend(Vec::from_iter(all.iter().filter_map(|it| self.within_limit(cause.kind?, it))));
         // Whatever is done about a wait, a leader that moves fails a write without retries.
         if cause.kind == Some(Kind::Failed) && cause.wait.is_some() {
             for edit in all.iter_mut().filter(|edit| !edit.is_empty()) {

@@ -110,7 +110,9 @@ impl Advisor {
             let singles = edits.iter().filter_map(|(kind, edit)| self.trial_of(*kind, edit));
             let mut singles = Vec::from_iter(singles);
             order::sort_by_key(&mut singles, |(advice, it)| {
-                (it.changes[0].tier(), !it.cures(advice))
+                // Against a limit, it counts most that the limit holds.
+                let is_short = !it.cures(advice);
+                (is_short && advice.harm.kind.is_limit(), it.changes[0].tier(), is_short)
             });
             self.pair_against(edits[0].0).into_iter().chain(singles)
         });
@@ -342,6 +344,7 @@ impl AdviceWriter<'_> {
             true => t.reduces(harms::noun(harm.kind, t), &from, &to),
             false => harms::cured(harm.kind, t).to_owned(),
         };
+        let text = if left > 0 && harm.kind.is_limit() { t.still_over(&text) } else { text };
         let with_this_seed = if left == 0 { Helps::Fully } else { Helps::Partly };
         match (is_of_one, trial.helps > with_this_seed) {
             (true, _) => t.for_one(&text, &self.subject(harm)),

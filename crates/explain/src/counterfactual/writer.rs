@@ -2,11 +2,13 @@
 
 use super::{Advice, Burden, Change, Harm, Helps, Trial, merit};
 use crate::figures::count;
+use crate::limits;
 use crate::message::harms;
-use crate::message::join;
+use crate::message::{capital, join};
 use highwater_protocol::PartitionId;
 use highwater_protocol::group::GroupId;
 use highwater_scenario::{Lang, Names};
+use highwater_sim::ledger::LimitResult;
 use highwater_sim::ledger::harms::Owner;
 use highwater_sim::{History, Run, Schedule};
 use highwater_words::{Thing, texts};
@@ -39,7 +41,13 @@ impl<'a> AdviceWriter<'a> {
     pub fn heading(&self, advice: &Advice, others: usize) -> String {
         let texts = texts(self.lang).advice;
         let owner = &self.subject(advice.harm);
+        let card = advice.harm.card(&advice.before);
+        let limit = card.and_then(|card| card.limit(advice.harm.kind, LimitResult::Exceeded));
         let said = match advice.is_of_throttle() {
+            _ if let Some(measured) = limit => {
+                let full_stop = highwater_words::why(self.lang).full_stop;
+                capital(limits::clause(measured, owner, self.lang) + full_stop)
+            }
             true => texts.throttled(&count(advice.amount), owner),
             false => harms::heading(advice.harm.kind, owner, advice.amount, self.lang),
         };

@@ -38,7 +38,9 @@ fn is_brief(cause: &RootCause) -> bool {
 
 impl Why<'_> {
     pub(super) fn normal(&self, diagnosis: &Diagnosis) -> Option<Normal> {
-        let lead = diagnosis.lead().filter(|cause| cause.kind.is_some_and(Kind::is_time))?;
+        // A wait that exceeds a limit needs a change, however usual it is.
+        let may_be_normal = |kind: Kind| kind.is_time() && !kind.is_limit();
+        let lead = diagnosis.lead().filter(|cause| cause.kind.is_some_and(may_be_normal))?;
         let own = self.normal_wait(lead).filter(|_| self.has_kept_its_minimum())?;
         let (mut wait, mut times) = (own, Vec::new());
         let mut is_all = diagnosis.assessment.harms.stated().all(|harm| harm.kind.is_time());

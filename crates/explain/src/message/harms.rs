@@ -11,8 +11,9 @@ use highwater_words::{
 };
 
 use super::Names;
-use super::figures::{rough_duration, runs, short_instant};
+use super::figures::{rough_duration, rough_instant, runs, short_instant};
 use crate::assessment::StatedHarm;
+use crate::limits;
 use crate::why::{Detail, Harmed, Subject};
 use outages::OutageWords;
 
@@ -36,6 +37,7 @@ pub(crate) fn clause(harm: &StatedHarm, lang: Lang) -> String {
         (kind, _) if harm.impact.others == 0 || kind.is_of_output() => said,
         (Kind::Writes, Figure::Outages { .. }) => words.verdict.more_producers(&said, others),
         (_, Figure::Slowed { .. }) => words.verdict.more_slowed(&said, others),
+        (_, Figure::Limit(_)) => words.verdict.more_over_limit(&said, others),
         (kind, _) => match kind.owner() {
             Owner::Consumer => words.verdict.more_consumers(&said, others),
             Owner::Group => words.account.more_groups(&said, others),
@@ -44,6 +46,7 @@ pub(crate) fn clause(harm: &StatedHarm, lang: Lang) -> String {
     }
 }
 
+#[expect(clippy::too_many_lines, reason = "a flat match over all kinds of harm")]
 fn clause_of_worst(harm: &StatedHarm, lang: Lang) -> Option<String> {
     let words = texts(lang);
     let Texts { verdict: t, account: of_group, txn: of_txn, .. } = *words;
@@ -51,6 +54,7 @@ fn clause_of_worst(harm: &StatedHarm, lang: Lang) -> Option<String> {
     let records = &count(harm.amount());
     let outage = OutageWords::of(harm, t);
     Some(match (impact.kind, &impact.figure) {
+        (_, Figure::Limit(measured)) => limits::clause(measured, name, lang),
         (_, Figure::NoWrites) => t.no_writes.to_owned(),
         (_, Figure::StoppedSince { since, .. }) => match &harm.clients[..] {
             [] => t.stopped(&short_instant(*since)),
@@ -113,6 +117,8 @@ fn clause_of_worst(harm: &StatedHarm, lang: Lang) -> Option<String> {
         // An unfinished operation is a notice, and the others always have the figures above.
         (Kind::MemberFailed | Kind::ProducerFailed | Kind::Loop, _)
         | (Kind::Slow | Kind::Behind | Kind::Lagging, _)
+        | (Kind::WriteLimit | Kind::ReadLimit | Kind::IdleLimit, _)
+        | (Kind::P99Limit | Kind::LatencyLimit | Kind::LagLimit, _)
         | (Kind::OffsetWentBack | Kind::OffsetBeyondEnd, _)
         | (Kind::Leaderless | Kind::Unfinished, _) => return None,
     })
@@ -206,6 +212,12 @@ pub(super) fn event(
         (Kind::Behind, _) => of_group.behind_in(name, id, figure),
         (Kind::Lagging, _) => of_group.lagging_in(who, id, figure),
         (Kind::NeverRead, _) => of_group.never_read(name),
+        _ if kind.is_limit() => {
+            let [from, to] = <[_; 2]>::from(subject.interval()).map(rough_instant);
+            let said = words.chart.says(name, &label(kind, figure, words.chart));
+            let said = words.chart.during(&said, &from, &to);
+            subject.partition.map_or(said.clone(), |_| words.txn.within(id, &said))
+        }
         _ => {
             let plain = || words.chart.says(name, &label(kind, figure, words.chart));
             let said = of_delivery(kind, name, figure, names.lang).unwrap_or_else(plain);
@@ -251,6 +263,9 @@ pub fn label(kind: Kind, figure: &str, words: &ChartTexts) -> String {
         Kind::Leaderless => words.mark_leaderless(figure),
         Kind::ReadAndGone | Kind::ProcessedAndGone => words.mark_gone(figure),
         Kind::Unfinished => words.mark_unfinished.to_owned(),
+        Kind::WriteLimit | Kind::ReadLimit | Kind::IdleLimit => words.mark_outage_limit.to_owned(),
+        Kind::P99Limit | Kind::LatencyLimit => words.mark_latency_limit.to_owned(),
+        Kind::LagLimit => words.mark_lag_limit.to_owned(),
     }
 }
 
@@ -301,6 +316,7 @@ pub(crate) fn cured(kind: Kind, t: &RemedyTexts) -> &'static str {
         Kind::Exposed | Kind::Hanging => t.ends_as_decided,
         Kind::Aborted | Kind::ProducerFailed => t.goes_through,
         Kind::Unwritten => t.none_missing,
+        _ if kind.is_limit() => t.limit_holds,
         _ => t.prevents,
     }
 }
@@ -318,6 +334,7 @@ pub(crate) fn noun(kind: Kind, t: &RemedyTexts) -> &'static str {
         Kind::Leaderless => t.the_wait_for_a_leader,
         Kind::Skipped | Kind::Missed => t.the_skips,
         Kind::Repeated | Kind::WrittenAgain | Kind::Duplicated => t.the_repeats,
+        _ if kind.is_limit() => limits::noun(kind, t),
         _ => t.the_records,
     }
 }

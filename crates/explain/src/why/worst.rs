@@ -56,7 +56,7 @@ impl<'a> Why<'a> {
                 (_, what) if impact.kind.owner() == Owner::Group && !impact.kind.is_of_output() => {
                     what.group().or_else(|| self.group_of(client?)) == Some(GroupId(impact.of))
                 }
-                (Figure::Outages { .. } | Figure::Slowed { .. }, _)
+                (Figure::Outages { .. } | Figure::Slowed { .. } | Figure::Limit(_), _)
                     if impact.kind.owner() == Owner::Producer =>
                 {
                     client == Some(self.run.producer_node(impact.of.into()))

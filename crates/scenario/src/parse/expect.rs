@@ -69,7 +69,14 @@ fn measure(cursor: &mut Cursor, start: Span, records: bool) -> Parse<Spanned<Mea
             hopes.push(Next::Wanted(Wanted::Measure));
         }
         let span = cursor.peek().map_or(start, |token| token.span);
-        let suggestion = cursor.sink.nearest(word, Measure::ALL.iter().map(|(_, phrase)| *phrase));
+        let phrases = Measure::ALL.iter().map(|(_, phrase)| *phrase);
+        // `latency` lacks its first word, and `p95 latency` has the wrong one.
+        let limit = Measure::ALL.iter().filter(|it| it.0.takes_limit()).find_map(|(_, phrase)| {
+            let (first, second) = phrase.split_once(' ')?;
+            let is_second = word != first && cursor.word_at(1) == Some(second);
+            (word == second).then_some(*phrase).or(is_second.then_some(first))
+        });
+        let suggestion = limit.map(str::to_owned).or_else(|| cursor.sink.nearest(word, phrases));
         let words = word.to_owned();
         return cursor.fail(span, Problem::UnknownMeasure { words, suggestion });
     };

@@ -237,7 +237,7 @@ fn add_up(case: &Case, claims: &mut Claims) {
     }
 }
 
-fn rows(case: &Case, claims: &mut Claims) {
+pub(crate) fn rows(case: &Case, claims: &mut Claims) {
     let diagnosis = &case.diagnosed().diagnosis;
     for kind in diagnosis.harms.iter().map(|harm| Some(harm.kind)).chain([None]) {
         diagnosis.rows(kind).iter().for_each(|row| claim(case, kind, row, claims));

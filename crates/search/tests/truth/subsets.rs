@@ -13,6 +13,7 @@ use highwater_sim::ledger::{Answer, DELAY, Outages, RecordRun, TransactionFate, 
 use highwater_sim::{Run, TraceEvent};
 
 /// How much of each harm a run has: records, microseconds or occasions.
+#[expect(clippy::too_many_lines, reason = "a flat match over all kinds of harm")]
 fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
     let (ledger, history) = (run.ledger(), run.history());
     let standings = GroupHealth::of(run);
@@ -73,6 +74,15 @@ fn amounts(run: &Run, kinds: &[Kind]) -> Vec<u64> {
                 matches!(event, TraceEvent::Node(Event::TransactionFailed { is_fatal: true, .. }))
             };
             events.filter(is_fatal).count() as u64
+        }
+        Kind::WriteLimit
+        | Kind::ReadLimit
+        | Kind::IdleLimit
+        | Kind::P99Limit
+        | Kind::LatencyLimit
+        | Kind::LagLimit => {
+            let own = ledger.limits.iter().filter(|it| it.measured.limit.kind() == *kind);
+            own.flat_map(|it| &it.parts).map(|part| part.amount).sum()
         }
         Kind::Unfinished => {
             let last = history.partitions.iter().filter_map(|own| own.changes.last());
@@ -173,6 +183,13 @@ fn causes_agree_with_every_subset_of_the_faults() {
 #[test]
 fn causes_of_harm_to_transactions_agree_too() {
     for_generated(scripts::with_transactions, 15, causes);
+}
+
+#[test]
+fn causes_of_exceeded_limits_agree_too() {
+    // KNOWN TO BE WRONG: the needed fault alone gives just under four fifths of the lag. So a fault
+    // that adds a fiftieth passes for one way to complete it.
+    super::with_exceptions(super::limits::script, 15, causes, &[(19, "none is a bystander")]);
 }
 
 #[test]

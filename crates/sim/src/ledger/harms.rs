@@ -220,9 +220,19 @@ fn find(run: &Run, ledger: &Ledger, health: &[GroupHealth], operations: &[Operat
         Harm::new(Kind::Unfinished, operations.iter().map(|operation| operation.part(run))),
     ];
     let all = all.into_iter().chain(of_groups(ledger)).chain(groups::harms(run, health)).flatten();
-    let mut all: Vec<Harm> = all.chain(of_delivery(run, ledger)).collect();
+    let mut all: Vec<Harm> = all.chain(of_delivery(run, ledger)).chain(of_limits(ledger)).collect();
     order::sort_by_key(&mut all, |harm| harm.kind);
     all
+}
+
+/// The harms of the limits that were exceeded, in the order of their kinds.
+fn of_limits(ledger: &Ledger) -> Vec<Harm> {
+    let owners = order::distinct(ledger.limits.iter().map(|it| it.measured.limit.of));
+    let of_kind = |kind: &Kind| {
+        let each = owners.iter().filter_map(|of| ledger.exceeded(*kind, *of));
+        Harm::new(*kind, Vec::from_iter(each.flat_map(|it| it.parts.iter().copied())))
+    };
+    Kind::ALL.iter().filter(|kind| kind.is_limit()).filter_map(of_kind).collect()
 }
 
 /// Some records of all producers, as a harm.

@@ -3,7 +3,7 @@
 use highwater_protocol::{Micros, PartitionId, Time, order};
 
 use super::delays::Wait;
-use super::harms::{Owner, Part};
+use super::harms::{Kind, Owner, Part};
 use super::{Answer, DELAY, Interval, Ledger, Outages, clipped, total};
 use crate::Run;
 use crate::history::GroupHistory;
@@ -33,6 +33,9 @@ pub struct Measured {
     /// Of a latency: the records that failed, or had waited too long by the end. They exceed the
     /// limit, but aren't in the value.
     pub unacknowledged: u64,
+    /// An instant of the wait, or of the lag, that has the value. If that is within the limit, an
+    /// instant at which the first of those records waited.
+    pub peak: Option<Time>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -47,6 +50,27 @@ impl Measured {
     pub fn is_too_high(&self) -> bool {
         self.value >= Some(self.limit.too_much())
     }
+
+    /// Its harm's amount. That is the least possible one if unacknowledged records decide.
+    pub fn amount(&self) -> u64 {
+        self.value.unwrap_or(0).max(self.limit.too_much())
+    }
+
+    /// Whether the true figure can be higher than its amount.
+    pub fn is_at_least(&self) -> bool {
+        self.is_open || !self.is_too_high()
+    }
+}
+
+impl Ledger {
+    /// The lowest limit of a kind that a client has exceeded.
+    pub fn exceeded(&self, kind: Kind, of: u16) -> Option<&LimitLedger> {
+        let own = self.limits.iter().filter(|LimitLedger { measured, .. }| {
+            (measured.limit.kind(), measured.limit.of, measured.result)
+                == (kind, of, LimitResult::Exceeded)
+        });
+        own.min_by_key(|it| it.measured.limit.too_much())
+    }
 }
 
 impl LimitLedger {
@@ -54,7 +78,7 @@ impl LimitLedger {
     /// the limit.
     fn new(limit: ClientLimit, value: Option<u64>, parts: Vec<Part>, more: LimitResult) -> Self {
         let mut measured =
-            Measured { limit, result: more, value, is_open: false, unacknowledged: 0 };
+            Measured { limit, result: more, value, is_open: false, unacknowledged: 0, peak: None };
         if measured.is_too_high() {
             measured.result = LimitResult::Exceeded;
         } else if value.is_none() && more == LimitResult::Held {
@@ -97,27 +121,32 @@ fn extend(last: &mut Part, next: &Part, gap: Micros) -> bool {
     is_near
 }
 
-/// An outage of all partitions is given to the one that has most of it.
-fn parts_of(outages: &Outages, of: u16) -> [Vec<Part>; 2] {
-    let own = outages.partitions.iter();
-    let own = own.flat_map(|(id, times)| times.iter().map(move |when| Part::time(of, *id, *when)));
-    let whole = outages.whole.iter().filter_map(|when| {
-        let share = |times: &[Interval]| total(&Vec::from_iter(clipped(times, *when)));
-        let (id, _) = outages.partitions.iter().rev().max_by_key(|(_, times)| share(times))?;
-        Some(Part::time(of, *id, *when))
-    });
-    [own.collect(), whole.collect()]
+/// An outage of all partitions is given to the one that has most of it. Outages with no more than
+/// `gap` between them are joined.
+fn parts_of(outages: &Outages, of: u16, gap: Option<Micros>) -> Vec<Part> {
+    let parts = |id, times: &[Interval]| {
+        let each = Vec::from_iter(times.iter().map(|when| Part::time(of, id, *when)));
+        if let Some(gap) = gap { joined(each, gap) } else { each }
+    };
+    let mut all = parts(PartitionId::default(), &outages.whole);
+    for part in &mut all {
+        let share = |times: &[Interval]| total(&Vec::from_iter(clipped(times, part.when)));
+        let worst = outages.partitions.iter().rev().max_by_key(|(_, times)| share(times));
+        part.partition = worst.map(|(id, _)| *id);
+    }
+    all.extend(outages.partitions.iter().flat_map(|(id, times)| parts(*id, times)));
+    all
 }
 
 fn longest_outage(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger {
     let (index, history) = (usize::from(limit.of), run.history());
     let (outages, _) = ledger.waits_of(limit.owner)[index];
-    let mut all = parts_of(outages, limit.of).map(|parts| joined(parts, BREAK)).concat();
+    let mut all = parts_of(outages, limit.of, Some(BREAK));
     let mut has_given_up = false;
     let progress = match limit.owner {
         Owner::Producer => {
             let producer = &ledger.producers[index];
-            all.extend(parts_of(&producer.stalls, limit.of).concat());
+            all.extend(parts_of(&producer.stalls, limit.of, None));
             let last = producer.runs.iter().rfind(|records| records.answer.is_failure());
             has_given_up = last.is_some_and(|last| last.end() == producer.counts.produced);
             &history.producers[index].acknowledged
@@ -134,6 +163,7 @@ fn longest_outage(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger
     };
     all.retain(|part| part.amount >= limit.too_much());
     let mut found = LimitLedger::new(limit, value, joined(all, Micros::ZERO), more);
+    found.measured.peak = longest.map(|part| Time(part.when.0.0.midpoint(part.when.1.0)));
     found.measured.is_open = longest.as_ref().is_some_and(is_open);
     found
 }
@@ -142,6 +172,7 @@ fn longest_outage(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger
 struct Overdue {
     limit: ClientLimit,
     records: u64,
+    peak: Option<Time>,
     /// By partition id, after those of records without one.
     parts: Vec<Vec<Part>>,
 }
@@ -162,8 +193,12 @@ impl Overdue {
 async fn latency(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger {
     let (index, now) = (usize::from(limit.of), run.now());
     let (producer, produced) = (&ledger.producers[index], &run.history().producers[index].produced);
+    let (figure, allowed) = match limit.measure {
+        LimitMeasure::P99Latency => (producer.latency.p99, producer.counts.produced / 100),
+        _ => (producer.latency.max, 0),
+    };
     let parts = vec![Vec::new(); run.history().partitions.len() + 1];
-    let mut overdue = Overdue { limit, records: 0, parts };
+    let mut overdue = Overdue { limit, records: 0, peak: None, parts };
     let is_long = |wait: &Wait| wait.length().0 >= limit.too_much();
     // Each batch takes a search here, so most runs are better off without.
     let batches = run.recorder.notes.acknowledgements[index].iter();
@@ -174,7 +209,10 @@ async fn latency(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger 
         }
         let values = batch.first..batch.first + batch.count;
         let waits = Wait::of_writes(produced, batch.partition, values, batch.time);
-        waits.take_while(is_long).for_each(|wait| overdue.add(Some(batch.partition), wait));
+        for wait in waits.take_while(is_long) {
+            overdue.add(Some(batch.partition), wait);
+            overdue.peak = overdue.peak.or((wait.length() == figure).then_some(wait.since));
+        }
     }
     let (late, mut doubtful) = (overdue.records, 0);
     for records in producer.runs.iter().filter(|it| it.answer != Answer::Acknowledged) {
@@ -186,15 +224,12 @@ async fn latency(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger 
         for wait in Wait::of_writes(produced, id.unwrap_or_default(), values, until) {
             if records.answer.is_failure() || is_long(&wait) {
                 overdue.add(id, wait);
+                overdue.peak.get_or_insert(wait.since);
             } else if is_out || wait.length() > producer.latency.max {
                 doubtful += wait.records;
             }
         }
     }
-    let (figure, allowed) = match limit.measure {
-        LimitMeasure::P99Latency => (producer.latency.p99, producer.counts.produced / 100),
-        _ => (producer.latency.max, 0),
-    };
     let more = match overdue.records {
         records if records > allowed => LimitResult::Exceeded,
         records if records + doubtful > allowed => LimitResult::Undecided,
@@ -203,6 +238,7 @@ async fn latency(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger 
     let value = (producer.latency.records > 0).then_some(figure.0);
     let mut found = LimitLedger::new(limit, value, joined(overdue.parts.concat(), DELAY), more);
     found.measured.unacknowledged = overdue.records - late;
+    found.measured.peak = overdue.peak;
     found
 }
 
@@ -233,5 +269,9 @@ async fn highest_lag(run: &Run, limit: ClientLimit) -> LimitLedger {
         let partition = worst.map(|own| own.partition);
         Part { of: limit.of, partition, when, offsets: None, amount }
     };
-    LimitLedger::new(limit, value, stretches.into_iter().map(part).collect(), LimitResult::Held)
+    let peak = stretches.iter().find(|it| Some(it.1) == value).map(|it| it.2);
+    let parts = stretches.into_iter().map(part).collect();
+    let mut found = LimitLedger::new(limit, value, parts, LimitResult::Held);
+    found.measured.peak = peak;
+    found
 }

@@ -1,6 +1,6 @@
 //! The limits that a script sets for its clients. They judge a run, and don't change it.
 
-use crate::ledger::harms::Owner;
+use crate::ledger::harms::{Kind, Owner};
 
 /// What a limit is on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,6 +26,18 @@ pub struct ClientLimit {
 }
 
 impl ClientLimit {
+    /// The harm of a run that exceeds it.
+    pub fn kind(&self) -> Kind {
+        match (self.measure, self.owner) {
+            (LimitMeasure::Outage, Owner::Producer) => Kind::WriteLimit,
+            (LimitMeasure::Outage, Owner::Consumer) => Kind::ReadLimit,
+            (LimitMeasure::Outage, _) => Kind::IdleLimit,
+            (LimitMeasure::P99Latency, _) => Kind::P99Limit,
+            (LimitMeasure::MaxLatency, _) => Kind::LatencyLimit,
+            (LimitMeasure::MaxLag, _) => Kind::LagLimit,
+        }
+    }
+
     /// The least value that it doesn't allow.
     pub fn too_much(&self) -> u64 {
         self.bound.saturating_add(self.is_inclusive.into())

@@ -23,7 +23,7 @@ const NO_LIMIT: u32 = i32::MAX as u32;
 /// Kafka's default for `buffer.memory`.
 const BUFFER: u64 = 32 << 20;
 
-fn set(producer: &ProducerSpec, key: &'static str, value: &str) -> Change {
+pub(super) fn set(producer: &ProducerSpec, key: &'static str, value: &str) -> Change {
     Change::Setting { key, value: value.to_owned(), of: Owner::Producer(producer.name.clone()) }
 }
 
@@ -37,7 +37,10 @@ impl<'a> Remedies<'a> {
         let harmed = cause.evidence.subject.as_ref().and_then(|subject| subject.what.harm());
         let of_records =
             harmed.map(|harmed| harmed.kind).filter(|kind| kind.owner() == harms::Owner::Producer);
-        let is_of_writes = |kind: &Kind| matches!(kind, Kind::Failed | Kind::Writes | Kind::Slow);
+        let is_of_writes = |kind: &Kind| {
+            matches!(kind, Kind::Failed | Kind::Writes | Kind::Slow)
+                || kind.is_limit() && kind.owner() == harms::Owner::Producer
+        };
         let kind = of_records.or(cause.kind.filter(is_of_writes));
         let parts = self
             .diagnosis
@@ -128,7 +131,9 @@ impl<'a> Remedies<'a> {
     }
 
     pub(crate) fn larger_batches(&self, cause: &RootCause) -> Edit {
-        let is_queued = cause.kind == Some(Kind::Slow) && !cause.waits_for(WaitKind::Bandwidth);
+        let is_queued =
+            matches!(cause.kind, Some(Kind::Slow | Kind::P99Limit | Kind::LatencyLimit))
+                && !cause.waits_for(WaitKind::Bandwidth);
         let all = self.producers(cause).into_iter().filter(|_| is_queued);
         all.map(|own| set(own, "batch.size", "1000000")).collect()
     }
@@ -176,8 +181,9 @@ impl<'a> Remedies<'a> {
     pub(crate) fn keep_up(&self, cause: &RootCause) -> Edit {
         let Some(id) = self.group(cause) else { return Vec::new() };
         let slowest = self.members(cause).iter().map(|(_, spec)| spec.config.process_time).max();
-        let half =
-            slowest.filter(|time| cause.kind == Some(Kind::Behind) && time.0 > 0).map(|it| it / 2);
+        let half = slowest
+            .filter(|time| matches!(cause.kind, Some(Kind::Behind | Kind::LagLimit)) && time.0 > 0)
+            .map(|it| it / 2);
         let enough = Pace::if_too_slow(self.schedule(), id).map(|pace| pace.enough()).or(half);
         let group = self.schedule().group_name(id).to_owned();
         Vec::from_iter(

@@ -18,7 +18,7 @@ const BEFORE_SKIPPED_MARKERS: &str = "4.2";
 /// What a timer that is longer comes down to.
 const SHORT: Micros = Micros::from_secs(10);
 /// The shortest session that brokers allow a classic member by default.
-const SHORTEST_SESSION: Micros = Micros::from_secs(6);
+pub(super) const SHORTEST_SESSION: Micros = Micros::from_secs(6);
 
 fn on_cluster(key: &'static str, value: &str) -> Edit {
     vec![Change::Setting { key, value: value.to_owned(), of: Owner::Cluster }]

@@ -1,9 +1,11 @@
 //! Which rows a harm has, or one event, or a run without harm; and the evidence for each row.
 
+use highwater_protocol::group::GroupId;
 use highwater_protocol::{PartitionId, Time, order};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::ledger::harms::{Harm, Kind, Owner};
 use highwater_sim::pause::at_once;
+use highwater_sim::waits::{Outage, Waiter};
 
 use super::records::{counted, has_stages, is_same_decision, of_decisions, of_group, of_stages};
 use super::waits::{cover, examined};
@@ -45,9 +47,28 @@ impl Why<'_> {
     pub(crate) fn rows_of_wait(&self, harm: &Harm, of: u16) -> Vec<Row> {
         let impacts = self.assessment().harms.impacts.iter();
         let impact = impacts.filter(|it| it.kind == harm.kind).take(1).find(|it| it.of == of);
-        let cover = cover(harm, of, impact, self.run().now());
+        let mut cover = cover(harm, of, impact, self.run().now());
+        if harm.kind == Kind::LagLimit {
+            for (outage, _) in cover.iter_mut().filter(|it| self.lags_by_commits(of, it.0)) {
+                outage.waiter = Waiter::Commits(GroupId(of));
+            }
+        }
         at_once(self.replay(examined(&cover).collect()));
-        self.wait_rows(&cover)
+        let mut rows = self.wait_rows(&cover);
+        // These times also have the moments between two waits.
+        if matches!(harm.kind, Kind::P99Limit | Kind::LatencyLimit | Kind::LagLimit) {
+            rows.retain(|row| row.waited().is_some_and(|it| it.block.is_known()));
+        }
+        rows
+    }
+
+    /// Whether a group had processed most of its lag, halfway through a time.
+    fn lags_by_commits(&self, group: u16, Outage { partition, when, .. }: Outage) -> bool {
+        let (history, time) = (self.run().history(), Time(when.0.0.midpoint(when.1.0)));
+        let own = history.groups[usize::from(group)].partition(partition);
+        let processed =
+            own.and_then(|it| Some(2 * (it.position.at(time)? - it.committed_at(time)?)));
+        processed > own.and_then(|it| it.lag(history, time))
     }
 
     /// The rows of one owner's harm. A harm to a topic's records has those of all producers.

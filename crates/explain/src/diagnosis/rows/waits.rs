@@ -65,6 +65,9 @@ pub(crate) fn cover(
     let has_stopped = impact.is_some_and(|it| matches!(it.figure, Figure::StoppedSince { .. }));
     let own =
         harm.parts.iter().filter(|part| part.of == of && (!has_stopped || part.when.1 == end));
+    // A limit's figure is that of one time.
+    let peak = impact.and_then(|it| if let Figure::Limit(of) = it.figure { of.peak } else { None });
+    let own = own.filter(|part| peak.is_none_or(|at| (part.when.0..=part.when.1).contains(&at)));
     let mut outages = Vec::from_iter(own.filter_map(|part| Outage::of(harm.kind, part)));
     let in_partitions = outages.chunk_by(|one, next| one.partition == next.partition);
     let length = |some: &&[Outage]| some.iter().map(|outage| outage.length().0).sum::<u64>();
@@ -72,7 +75,8 @@ pub(crate) fn cover(
     let worst = impact.and_then(|impact| impact.partition).or(longest);
     let is_worst = |outage: &Outage| Some(outage.partition) == worst;
     // Slow periods count in any partition.
-    let is_slowdown = matches!(harm.kind, Kind::Slow | Kind::Behind | Kind::Lagging);
+    let is_slowdown =
+        matches!(harm.kind, Kind::Slow | Kind::Behind | Kind::Lagging) || harm.kind.is_limit();
     let counted = outages.iter().filter(|outage| is_worst(outage) || is_slowdown);
     let mut open = match impact.map(|impact| &impact.figure) {
         Some(Figure::Outages { intervals, .. }) => intervals.clone(),

@@ -2,6 +2,7 @@
 
 use highwater_protocol::Micros;
 use highwater_protocol::group::GroupId;
+use highwater_sim::ledger::LimitResult;
 use highwater_sim::ledger::harms::{Kind, Owner, Scorecard};
 use highwater_words::{by_kind, count};
 
@@ -98,6 +99,9 @@ impl StoryWriter<'_> {
                 seen.is_open = card.outages.is_open;
             }
             Kind::Behind | Kind::Lagging => seen.omits_outages = card.outages.time > Micros::ZERO,
+            _ if let Some(over) = card.limit(kind, LimitResult::Exceeded) => {
+                seen.is_open = over.is_at_least();
+            }
             // Repeats are no harm if the group's output has each input once.
             Kind::Repeated if card.processed.written > 0 && card.processed.written_again == 0 => {
                 return None;

@@ -1,8 +1,8 @@
 //! The reason of a harm or of one event: the sentence of its largest row, or of its rule.
 
-use highwater_protocol::Time;
 use highwater_protocol::group::GroupId;
-use highwater_sim::ledger::harms::Kind;
+use highwater_protocol::{Micros, Time};
+use highwater_sim::ledger::harms::{Figure, Kind};
 use highwater_sim::waits::WaitKind;
 use highwater_words::count;
 
@@ -10,6 +10,7 @@ use super::StoryWriter;
 use super::blocks::Place;
 use crate::diagnosis::rows::{Blocker, Row, Until, Waited, largest, longest_wait};
 use crate::diagnosis::{RootCause, Rule, leading_wait};
+use crate::figures::rough_duration;
 use crate::message::families;
 use crate::message::waits::paragraph;
 use crate::message::why::value;
@@ -34,6 +35,9 @@ impl StoryWriter<'_> {
 
     fn reason(&self, kind: Kind, rows: &[Row], causes: &[RootCause]) -> Option<String> {
         let t = self.reasons();
+        if let Some(linger) = self.lingering(kind) {
+            return Some(t.lingers(&rough_duration(linger)));
+        }
         // Records that a producer gave up have their own row.
         let failure = largest(rows).filter(|_| kind == Kind::Failed).map(|row| self.claim(row));
         let Some(waited) = leading_wait(kind, rows, causes) else {
@@ -52,6 +56,15 @@ impl StoryWriter<'_> {
             if consequence.is_some() { Place::BeforeConsequence } else { Place::LineTwo },
         );
         Some(paragraph([sentence].into_iter().chain(consequence)))
+    }
+
+    /// A producer's `linger.ms`, if that is most of a latency that exceeds its limit.
+    fn lingering(&self, kind: Kind) -> Option<Micros> {
+        let impact = self.harms().impacts.iter().find(|impact| impact.kind == kind)?;
+        let Figure::Limit(measured) = impact.figure else { return None };
+        matches!(kind, Kind::P99Limit | Kind::LatencyLimit).then_some(())?;
+        let linger = self.run().schedule().producers[usize::from(impact.of)].config.linger_ms;
+        (measured.is_too_high() && 2 * linger.0 > measured.amount()).then_some(linger)
     }
 
     /// The reason of a harm's part or of a wait is made as that of a whole harm. Any other event
@@ -81,6 +94,9 @@ impl StoryWriter<'_> {
     pub(super) fn deciding_setting(&self) -> Option<&'static str> {
         let kind = self.diagnosis.first_kind();
         let (rows, causes) = (self.diagnosis.rows(kind), self.diagnosis.causes(kind));
+        if kind.and_then(|kind| self.lingering(kind)).is_some() {
+            return Some("linger.ms");
+        }
         if let Some(waited) = kind.and_then(|kind| leading_wait(kind, rows, causes)) {
             let is_of_acks = kind == Some(Kind::Lost);
             return if is_of_acks { Some("acks") } else { setting_of(waited) };

@@ -6,7 +6,7 @@ use highwater_protocol::{ErrorCode, Event, Micros, Offset, PartitionId, Time};
 
 use super::ranking::FINAL;
 use super::{GroupHealth, Harm, Kind, Owner, Part, Periods, Scorecard, Scorecards};
-use crate::ledger::{DELAY, Interval, Ledger, Outages, total};
+use crate::ledger::{DELAY, Interval, Ledger, Measured, Outages, total};
 use crate::{Run, TraceEvent};
 
 /// A harm as a verdict states it, and as a picture labels it.
@@ -45,6 +45,7 @@ pub enum Figure {
         since: Time,
         producers: Vec<u16>,
     },
+    Limit(Measured),
     /// No write succeeded at all.
     NoWrites,
     /// A committed offset, and the lower one that the coordinator or the log has instead.
@@ -113,6 +114,7 @@ impl Impacts<'_> {
             Kind::MemberFailed => self.failed_member(harm),
             Kind::OffsetWentBack => self.went_back(),
             Kind::OffsetBeyondEnd => self.beyond_end(),
+            kind if kind.is_limit() => self.furthest_over(kind),
             _ if harm.kind.is_time() => in_worst_partitions(harm),
             _ => Some(by_amount(harm)),
         };
@@ -179,6 +181,14 @@ impl Impacts<'_> {
             let figure =
                 Figure::Slowed { amount, longest: delay.longest, usual: card.usual, is_open };
             Some((amount, None, figure))
+        };
+        worst_owner(kind, self.scorecards.of(kind.owner()).map(share))
+    }
+
+    fn furthest_over(&self, kind: Kind) -> Option<Impact> {
+        let share = |card: &Scorecard| {
+            let measured = self.ledger.exceeded(kind, card.index)?.measured;
+            Some((measured.amount(), None, Figure::Limit(measured)))
         };
         worst_owner(kind, self.scorecards.of(kind.owner()).map(share))
     }

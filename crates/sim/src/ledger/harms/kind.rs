@@ -109,6 +109,14 @@ kinds! {
     Repeated = "repeated", Group, Records, Disruption, Reads;
     /// A group processed records after later ones.
     ProcessedOutOfOrder = "processed_out_of_order", Group, Records, Disruption, Reads;
+    /// These exceed a limit of the script. Their parts are the times in which they did, and their
+    /// amount is the value that was measured.
+    WriteLimit = "write_limit", Producer, Time, Disruption, Writes;
+    ReadLimit = "read_limit", Consumer, Time, Disruption, Reads;
+    IdleLimit = "idle_limit", Group, Time, Disruption, Reads;
+    P99Limit = "p99_limit", Producer, Time, Disruption, Writes;
+    LatencyLimit = "latency_limit", Producer, Time, Disruption, Writes;
+    LagLimit = "lag_limit", Group, Backlog, Disruption, Reads;
     /// Records were refused or timed out.
     Failed = "failed", Producer, Records, Disruption, Writes;
     Writes = "writes", Producer, Time, Disruption, Writes;
@@ -136,6 +144,11 @@ kinds! {
 }
 
 impl Kind {
+    /// Whether a client exceeded a limit of the script.
+    pub fn is_limit(self) -> bool {
+        (Kind::WriteLimit..=Kind::LagLimit).contains(&self)
+    }
+
     /// Whether it consists of stretches of time.
     pub fn is_time(self) -> bool {
         self.unit() == Unit::Time

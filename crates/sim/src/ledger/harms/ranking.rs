@@ -8,8 +8,9 @@ use super::{Harm, Kind, Severity, Unit};
 use crate::ledger::Delay;
 use crate::{Ledger, Run};
 
-/// The worst is the least. Grave harms come first, and then the others by how many records suffer.
-/// The harms of time take the places that this gives them in the order of their delays.
+/// The worst is the least. Grave harms come first, then exceeded limits, and then the others by how
+/// many records suffer. The harms of time take the places that this gives them in the order of
+/// their delays.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Rank {
     records: Reverse<u64>,
@@ -81,13 +82,19 @@ impl Weighed {
             _ => delayed,
         };
         let sum = delays.fold(0, |sum, delay| delay.sum.saturating_add(sum));
-        Weighed { kind, records, delay: kind.lasts().then_some(sum), is_final }
+        Weighed {
+            kind,
+            records,
+            delay: (kind.lasts() && !kind.is_limit()).then_some(sum),
+            is_final,
+        }
     }
 
     fn weight(&self, all: &[Weighed]) -> u64 {
         match self.kind.severity() {
             Severity::Damage => return u64::MAX,
             Severity::Danger => return u64::MAX - 1,
+            _ if self.kind.is_limit() => return u64::MAX - 2,
             Severity::Repeat | Severity::Disruption => {}
         }
         let included = all.iter().filter(|other| self.kind.includes().contains(&other.kind));

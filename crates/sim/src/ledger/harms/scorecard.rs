@@ -1,11 +1,12 @@
 //! What each client saw, in figures. Verdict, comparisons and advice read these, so that one thing
 //! has one figure everywhere. A scorecard's size doesn't depend on the length of the run.
 
-use highwater_protocol::{Micros, Time};
+use highwater_protocol::{Micros, Time, order};
 
 use super::{Harm, Kind, Owner, Part, Rank, Throttled, owner_at};
 use crate::history::{GroupHistory, GroupPartition};
 use crate::ledger::{Delay, Delays, Latency, Ledger, Outages, ReadWaits, Timeline, merged, total};
+use crate::ledger::{LimitResult, Measured};
 use crate::outcome::{GroupOutcome, RecordCounts};
 use crate::{ActionTarget, Run};
 
@@ -58,6 +59,8 @@ pub struct Scorecard {
     pub latencies: Timeline,
     pub end_to_end: Timeline,
     pub lag: Timeline,
+    /// Those of its limits that didn't hold, the lowest first.
+    pub limits: Vec<Measured>,
     /// Each harm that it has, with its amount; the worst first.
     pub harms: Vec<(Kind, u64)>,
 }
@@ -115,12 +118,18 @@ impl Scorecard {
         self.sent.refused + self.sent.timed_out + self.stranded()
     }
 
+    /// The lowest of its limits of a kind that has this result.
+    pub fn limit(&self, kind: Kind, result: LimitResult) -> Option<&Measured> {
+        self.limits.iter().find(|it| (it.limit.kind(), it.result) == (kind, result))
+    }
+
     fn amount_of(&self, kind: Kind, parts: &[Part]) -> u64 {
         let sum = |parts: &[Part]| parts.iter().map(|part| part.amount).sum();
         let partitions = parts.chunk_by(|one, next| one.partition == next.partition);
         match kind {
             Kind::Writes | Kind::Reads | Kind::Idle => self.outages.time.0,
             Kind::Slow => self.slow.time.0,
+            _ if let Some(over) = self.limit(kind, LimitResult::Exceeded) => over.amount(),
             _ if kind.is_time() => partitions.map(sum).max().unwrap_or(0),
             _ => sum(parts),
         }
@@ -140,7 +149,12 @@ impl Scorecards {
         for (rank, harm) in harms {
             let amount = all.enter(harm);
             let lasts = harm.parts.iter().any(|part| part.when.1 == run.now());
-            let is_open = harm.kind.is_time() && lasts;
+            let mut over =
+                all.cards.iter().filter_map(|it| it.limit(harm.kind, LimitResult::Exceeded));
+            let is_open = match harm.kind.is_limit() {
+                true => over.any(|it| it.amount() == amount && it.is_at_least()),
+                false => harm.kind.is_time() && lasts,
+            };
             all.totals.push(Total { rank: *rank, amount, is_open, is_stated: true });
         }
         all
@@ -228,6 +242,13 @@ fn of_clients(run: &Run, ledger: &Ledger) -> Vec<Scorecard> {
             left_to_repeat: if group.output.is_some() { 0 } else { left_to_repeat(run, history) },
             ..Scorecard::of_reader(name, &group.outages, &group.waits, end)
         });
+    }
+    let mut unmet = Vec::from_iter(ledger.limits.iter().map(|it| it.measured));
+    unmet.retain(|it| it.result != LimitResult::Held);
+    order::sort_by_key(&mut unmet, |it| it.limit.too_much());
+    for card in &mut cards {
+        let is_own = |it: &&Measured| (it.limit.owner, it.limit.of) == (card.owner, card.index);
+        card.limits = unmet.iter().filter(is_own).copied().collect();
     }
     cards
 }
