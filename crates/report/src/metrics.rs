@@ -36,7 +36,7 @@ pub struct Metric {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "MetricKind"))]
 pub enum Kind {
     Gauge,
-    /// Marks so far: what a meter's `Count` is, from the start of the run.
+    /// Marks so far: what a meter's `Count` is. A broker's begins again when it restarts.
     Count,
 }
 
@@ -84,7 +84,7 @@ pub struct MetricReport {
     pub name: String,
     /// Broker or controller that reports it.
     pub node: String,
-    /// `gauge` for a value, `count` for a count since the start of the run.
+    /// `gauge` for a value, `count` for a count. A broker's count begins at 0 with each start.
     pub kind: Kind,
     /// Time and new value of each change; -1 while the process is down.
     pub points: Vec<[i64; 2]>,

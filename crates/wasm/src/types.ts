@@ -832,7 +832,7 @@ export interface Metric {
   name: string;
   /** Broker or controller that reports it. */
   node: string;
-  /** `gauge` for a value, `count` for a count since the start of the run. */
+  /** `gauge` for a value, `count` for a count. A broker's count begins at 0 with each start. */
   kind: MetricKind;
   /** Time and new value of each change; -1 while the process is down. */
   points: [number, number][];

@@ -18,6 +18,7 @@ mod folder;
 mod generated;
 mod ids;
 mod import;
+mod jmx;
 mod lookup;
 mod pictures;
 mod reading;

@@ -6,7 +6,7 @@ final class Metrics {
 
     Metrics(Recorder recorder) { this.recorder = recorder; }
 
-    /** What the brokers' own metrics say, once a second. */
+    /** What the brokers' own metrics say, once a second. A broker that is down leaves a gap. */
     void followMetrics() {
         List<String> names = List.of("kafka.server:type=ReplicaManager,name=UnderMinIsrPartitionCount", "kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions",
             "kafka.server:type=ReplicaManager,name=IsrShrinksPerSec", "kafka.server:type=ReplicaManager,name=IsrExpandsPerSec",
@@ -15,7 +15,7 @@ final class Metrics {
             "kafka.network:type=RequestMetrics,name=RemoteTimeMs,request=Produce", "kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce",
             "kafka.network:type=RequestMetrics,name=RequestQueueTimeMs,request=FetchFollower", "kafka.network:type=RequestMetrics,name=LocalTimeMs,request=FetchFollower");
         for (int b : recorder.cluster.brokers) Proxy.daemon("metrics-" + b, () -> {
-            try (var c = javax.management.remote.JMXConnectorFactory.connect(new javax.management.remote.JMXServiceURL(
+            while (!recorder.stopping) try (var c = javax.management.remote.JMXConnectorFactory.connect(new javax.management.remote.JMXServiceURL(
                     "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + recorder.cluster.port(b, 4) + "/jmxrmi"))) {
                 var beans = c.getMBeanServerConnection();
                 while (!recorder.stopping) {
@@ -32,7 +32,8 @@ final class Metrics {
                     Thread.sleep(1000);
                 }
             } catch (Exception e) {
-                if (!recorder.stopping) recorder.trace("kind", "metrics_end", "broker", b, "error", "" + e);
+                if (!recorder.stopping) recorder.trace("kind", "metrics_end", "broker", b, "error", e.getClass().getName());
+                java.util.concurrent.locks.LockSupport.parkNanos(1_000_000_000L);
             }
         });
     }

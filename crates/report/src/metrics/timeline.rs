@@ -3,7 +3,7 @@
 use super::disks::of_disks;
 use super::lag::max_lag;
 use super::threads::of_threads;
-use super::{Metric, MetricValue};
+use super::{Kind, Metric, MetricValue};
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{ChangeCause, Event, NodeId, PartitionId, Time, order};
 use highwater_scenario::Plan;
@@ -133,6 +133,9 @@ fn steps(run: &Run) -> Steps {
     of_disks(run, &mut steps);
     of_threads(run, &mut steps);
     for (_, fact) in &run.trace().facts {
+        if fact.event == TraceEvent::World(WorldEvent::ProcessUp) {
+            restart_counts(&mut steps, fact.node, fact.time);
+        }
         let TraceEvent::Node(event) = fact.event else { continue };
         let (what, who) = match event {
             Event::IsrProposalRefused { .. } => (MetricValue::FailedIsrUpdates, fact.node),
@@ -142,6 +145,16 @@ fn steps(run: &Run) -> Steps {
         steps.entry((what, who)).or_default().push((fact.time, 1));
     }
     steps
+}
+
+/// A broker's counts begin at 0 with each of its processes.
+fn restart_counts(steps: &mut Steps, broker: NodeId, time: Time) {
+    for metric in Metric::all().iter().filter(|metric| metric.kind == Kind::Count) {
+        if let Some(own) = steps.get_mut(&(metric.what, broker)) {
+            let so_far: i64 = own.iter().filter(|(at, _)| *at <= time).map(|(_, by)| by).sum();
+            own.push((time, -so_far));
+        }
+    }
 }
 
 fn of_brokers(history: &History, steps: &mut Steps) {
@@ -180,6 +193,7 @@ fn of_changes(partition: &PartitionHistory, steps: &mut Steps) {
                 step(MetricValue::Imbalance, CONTROLLER, by);
             }
         }
+        // A real leader misses a change whose metadata overtakes the controller's response.
         match (change.cause, now.leader) {
             (ChangeCause::IsrShrink, Some(leader)) => step(MetricValue::IsrShrinks, leader, 1),
             (ChangeCause::IsrExpand, Some(leader)) => step(MetricValue::IsrExpands, leader, 1),
