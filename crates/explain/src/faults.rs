@@ -21,9 +21,19 @@ pub struct Fault {
     pub time: Time,
     pub until: Option<Time>,
     pub kind: FaultKind,
+    /// Whether it is part of a whole rack's power loss, in which clients crash.
+    is_blackout: bool,
 }
 
 impl Fault {
+    /// Its kind, as a sentence names it.
+    pub(crate) fn told(&self) -> FaultKind {
+        match self.kind {
+            FaultKind::Crashed(node) if self.is_blackout => FaultKind::LostPower(node),
+            kind => kind,
+        }
+    }
+
     /// How long it lasted within an interval.
     pub(crate) fn overlap(&self, (from, to): Interval) -> Micros {
         self.until.map_or(to, |until| until.min(to)).since(self.time.max(from))
@@ -31,7 +41,7 @@ impl Fault {
 
     /// Whether the same happened to another node or link, from and to the same time.
     pub(crate) fn is_similar(&self, other: &Fault) -> bool {
-        let similar = match (self.kind, other.kind) {
+        let similar = match (self.told(), other.told()) {
             (FaultKind::Slowed(_, a), FaultKind::Slowed(_, b))
             | (FaultKind::SlowDisk(_, a), FaultKind::SlowDisk(_, b))
             | (FaultKind::SlowConsumer(_, a), FaultKind::SlowConsumer(_, b)) => a == b,
@@ -245,10 +255,7 @@ struct Done {
 
 /// What is done to a client, as the same action on its node.
 fn on_node(run: &Run, client: Client, verb: ClientVerb) -> Option<Action> {
-    let node = match client {
-        Client::Producer(index) => run.producer_node(index.into()),
-        Client::Consumer(index) => run.consumer_node(index.into()),
-    };
+    let node = run.client_node(client);
     Some(match verb {
         ClientVerb::Crash => Action::Crash(node),
         ClientVerb::Pause => Action::Pause(node),
@@ -299,18 +306,25 @@ pub(crate) struct Faults {
 impl Faults {
     pub(crate) fn of(run: &Run) -> Faults {
         let done = carried_out(run);
-        let mut all = Vec::new();
+        let (mut all, mut blackouts) = (Vec::new(), run.rack_actions());
+        let actions = &run.schedule().actions;
+        blackouts.retain(|(own, _)| matches!(actions[own.start].action, Action::PowerLoss(_)));
         let (mut disks, mut fills) = (Vec::new(), Vec::new());
         // Where the last search for the end of each fault stopped. A script can repeat a fault.
         let mut ends: SortedMap<FaultKind, usize> = SortedMap::new();
         for (i, Done { time, index, fact, action }) in done.iter().enumerate() {
-            if let Some(kind) = FaultKind::of_disk(action) {
-                let (action, fact, time) = (*index, *fact, *time);
-                disks.push(Fault { action, fact, time, until: Some(time), kind });
-            }
+            let is_blackout = blackouts.iter().any(|(all, _)| all.contains(&(*index as usize)));
+            let fault = |kind, until| Fault {
+                action: *index,
+                fact: *fact,
+                time: *time,
+                until,
+                kind,
+                is_blackout,
+            };
+            disks.extend(FaultKind::of_disk(action).map(|kind| fault(kind, Some(*time))));
             if let Action::FillDisk { node, .. } = *action {
-                let (action, kind) = (*index, FaultKind::DiskFilled(node));
-                fills.push(Fault { action, fact: *fact, time: *time, until: Some(*time), kind });
+                fills.push(fault(FaultKind::DiskFilled(node), Some(*time)));
             }
             let Some(kind) = FaultKind::of(action, run) else { continue };
             let next = ends.entry(kind).or_insert(i);
@@ -327,7 +341,7 @@ impl Faults {
                 FaultKind::Restarted(node) => run.history().became(node, Process::Starting, *time),
                 _ => end.map(|end| end.time),
             };
-            all.push(Fault { action: *index, fact: *fact, time: *time, until, kind });
+            all.push(fault(kind, until));
         }
         let active = run.history().controllers.iter().filter(|_| run.schedule().features.kraft);
         Faults {
@@ -336,7 +350,7 @@ impl Faults {
             fills,
             producers: (0..run.schedule().producers.len()).map(|i| run.producer_node(i)).collect(),
             consumers: (0..run.schedule().consumers.len()).map(|i| run.consumer_node(i)).collect(),
-            racks: run.schedule().environment.racks.clone(),
+            racks: run.racks().to_vec(),
             controllers: active.filter_map(|(time, node, _)| Some((*time, (*node)?))).collect(),
             combined: run.schedule().environment.combined.clone(),
             confirmed: Vec::new(),
@@ -485,7 +499,7 @@ impl Faults {
         (leads(a, b) || leads(b, a)) && !link.is_inside(&self.racks, a, b) && !is_one_host
     }
 
-    fn is_end(&self, end: Endpoint, node: NodeId) -> bool {
+    pub(crate) fn is_end(&self, end: Endpoint, node: NodeId) -> bool {
         match end {
             Endpoint::Node(id) => id == node,
             Endpoint::Producer(i) => self.producers.get(usize::from(i)) == Some(&node),

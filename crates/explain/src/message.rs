@@ -6,6 +6,7 @@ pub mod errors;
 pub mod facts;
 mod families;
 
+pub(crate) mod both_sides;
 pub mod groups;
 pub mod harms;
 pub mod headline;

@@ -258,6 +258,8 @@ pub fn remarks(
     let is_all_clear = !assessment.tone_of(Part::Data).is_harmful();
     let omitted =
         omitted.chain(headline::borrowed(why.run().schedule(), names).filter(|_| is_all_clear));
+    let omitted =
+        omitted.chain(crate::message::both_sides::sentence(why.run(), why.faults(), names));
     // Where records came to harm, their story has it.
     let skipped =
         why.skipped_marker().filter(|_| is_all_clear).map(|reason| sentences.together(&[&reason]));

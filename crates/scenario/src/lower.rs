@@ -32,11 +32,11 @@ pub(crate) use expectations::about;
 pub use expectations::{Expectation, Subject};
 pub use limits::PARTITIONS_MAX;
 pub(crate) use limits::{BROKERS_MAX, CLIENTS_MAX, CONTROLLERS_MAX};
-pub(crate) use racks::{RACK, is_only_rack};
+pub(crate) use racks::{CLIENT_RACK, RACK, is_only_rack};
 pub use topics::is_legal_topic;
 pub use zookeeper::replaces_zookeeper;
 
-use crate::ast::{Answer, Comparison, Content, Era, NodeRef, Script, Statement};
+use crate::ast::{Answer, Comparison, Content, Era, Script, Statement};
 use crate::diagnostic::{Problem, Sink, Thing};
 use crate::generation::{self, Generation, Quorum};
 use crate::keys::Levels;
@@ -48,7 +48,7 @@ use highwater_protocol::internal::TopicRole;
 use highwater_protocol::sorted::SortedSet;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::Schedule;
-use highwater_sim::schedule::{BrokerSpec, Environment, TopicSpec};
+use highwater_sim::schedule::{BrokerSpec, Client, Environment, TopicSpec};
 use timeline::Timeline;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -177,6 +177,8 @@ struct Lowering<'a> {
     racks: Vec<String>,
     /// The racks of controllers; a later entry overrides an earlier one.
     placements: Vec<racks::Placement>,
+    /// The clients that have a `rack`, which is looked up once all racks are known.
+    placed_clients: Vec<(Client, Spanned<String>)>,
     /// Settings that aren't simulated and can't decide the result.
     harmless: Vec<Spanned<String>>,
     /// Simulated settings that the script sets anywhere.
@@ -188,7 +190,7 @@ struct Lowering<'a> {
     /// Each `input`, with the index of its producer.
     inputs: Vec<(usize, settings::Read)>,
     /// The producers and consumers that crash anywhere in the script.
-    crashed_clients: Vec<&'a NodeRef>,
+    crashed_clients: Vec<Client>,
 }
 
 impl<'a> Lowering<'a> {
@@ -210,6 +212,7 @@ impl<'a> Lowering<'a> {
             inputs: Vec::new(),
             throttles: Vec::new(),
             crashed_clients: Vec::new(),
+            placed_clients: Vec::new(),
             controller_config: Default::default(),
             num_partitions: 1,
             brokers: Vec::new(),

@@ -19,3 +19,4 @@ mod storage;
 mod texts;
 mod throttles;
 mod trace_hashes;
+mod zones;

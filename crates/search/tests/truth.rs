@@ -21,6 +21,7 @@ mod story;
 mod subsets;
 mod unfinished;
 mod waits;
+mod zones;
 
 use highwater_explain::Analysis;
 use highwater_explain::Diagnosed;
@@ -216,4 +217,9 @@ fn main_properties_hold_with_keys() {
 #[test]
 fn main_properties_hold_with_roles() {
     for_generated(|seed| scripts::add_roles(seed, scripts::script(seed)), 5, main_properties);
+}
+
+#[test]
+fn main_properties_hold_with_zones() {
+    for_generated(|seed| scripts::with_zones(2 * seed), 10, main_properties);
 }

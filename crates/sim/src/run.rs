@@ -17,7 +17,7 @@ use crate::recording::history::History;
 use crate::recording::recorder::{Recorder, Recording};
 use crate::recording::trace::Trace;
 use crate::replay::snapshots::Snapshots;
-use crate::schedule::{Schedule, TimedAction};
+use crate::schedule::{Client, Rack, Schedule, TimedAction};
 use crate::world::layout::Layout;
 use crate::world::stage;
 use crate::world::view::ClusterView;
@@ -341,6 +341,15 @@ impl Run {
     /// The node that a consumer is in facts and messages, by its index in the schedule.
     pub fn consumer_node(&self, index: usize) -> NodeId {
         self.layout.consumer_node(index)
+    }
+
+    pub fn client_node(&self, client: Client) -> NodeId {
+        self.layout.client_node(client)
+    }
+
+    /// The schedule's racks, with the clients among their nodes.
+    pub fn racks(&self) -> &[Rack] {
+        &self.layout.racks
     }
 
     /// The index in the schedule of the producer that is this node.

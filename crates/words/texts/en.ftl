@@ -1845,6 +1845,13 @@ cause-on-their-way =
     }
 cause-shared-link = real requests can wait less: connections share a narrow link, and Highwater's sends one message at a time
 cause-old-pages = a real power loss would probably take fewer records: Linux flushes after about 30 s, and Highwater doesn't simulate that
+# $time, $clients
+cause-both-sides = the cut at { $time } left { $clients } connected to both sides
+# $said, $count
+cause-without-rack = { $said }: { $count ->
+        [one] it has
+       *[other] they have
+    } no `rack`
 cause-topic-deleted = topic { $topic } was deleted with its records. Real clients can create it again (auto.create.topics.enable), and these don't
 cause-topic-grown = real clients use the new partitions of { $topic } once they refresh their metadata, and these don't
 cause-instant-recovery = broker { $broker } checked its large logs in no time, and a real one would be back later: set log.recovery.rate
@@ -4240,6 +4247,7 @@ setting-partitions = number of partitions
 setting-replicas = the brokers of each partition, the preferred leader first: [1,2,3] or [[1,2,3],[2,3,1]]
 setting-topic = the topic; can be left out if there is only one
 setting-partition = the partition to use; by default all of them
+setting-rack = the rack or zone of the client's machine: it shares that rack's latency, cuts and failures
 setting-rate = records per unit of time, such as 100/s or 30/m; without it, the producer sends only on `produce`
 setting-count = how many records to send at that rate in total
 setting-start = where the consumer starts: at offset 0, or at the latest offset

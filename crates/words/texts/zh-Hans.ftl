@@ -1367,6 +1367,8 @@ cause-disk-fills = broker { $broker } 的磁盘最多用到 { $percent }%，这�
 cause-on-their-way = 运行结束时，有 { $count } 条以 acks=0 发送的消息还没有写入日志
 cause-shared-link = 真实的请求可能等得更短：多个连接会分享窄链路，而 Highwater 的链路一次只发送一个请求或响应
 cause-old-pages = 真实的断电多半会丢失更少的消息：Linux 约 30 s 后会自行刷盘，而 Highwater 不模拟这一点
+cause-both-sides = { $time } 切断链路后，{ $clients } 仍与两侧都连通
+cause-without-rack = { $said }：未设置 `rack`
 cause-topic-deleted = 主题 { $topic } 已连同消息一起删除。真实的客户端可能重新创建它（auto.create.topics.enable），这里的客户端不会
 cause-topic-grown = 真实的客户端刷新元数据后会使用 { $topic } 的新分区，这里的客户端不会
 cause-instant-recovery = broker { $broker } 瞬间就检查完了很大的日志，真实的 broker 会更晚恢复：请设置 log.recovery.rate
@@ -3069,6 +3071,7 @@ setting-partitions = 分区数
 setting-replicas = 每个分区的 broker，首选 leader 在前：[1,2,3] 或 [[1,2,3],[2,3,1]]
 setting-topic = 主题；只有一个主题时可省略
 setting-partition = 使用哪个分区；默认使用所有分区
+setting-rack = 客户端的机器所在的机架或可用区：客户端承受该机架的延迟、链路切断和故障
 setting-rate = 单位时间的消息数，例如 100/s 或 30/m；不写则生产者只在 `produce` 时发送
 setting-count = 按该速率总共发送的消息数
 setting-start = 消费者从哪里开始：偏移量 0，或最新的偏移量

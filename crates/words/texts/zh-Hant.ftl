@@ -1367,6 +1367,8 @@ cause-disk-fills = broker { $broker } 的磁碟最多用到 { $percent }%，這�
 cause-on-their-way = 執行結束時，有 { $count } 筆以 acks=0 傳送的訊息還沒有寫入日誌
 cause-shared-link = 真實的請求可能等得更短：多個連線會分享窄鏈路，而 Highwater 的鏈路一次只傳送一個請求或回應
 cause-old-pages = 真實的斷電多半會遺失更少的訊息：Linux 約 30 s 後會自行 flush，而 Highwater 不模擬這一點
+cause-both-sides = { $time } 切斷鏈路後，{ $clients } 仍與兩側都連通
+cause-without-rack = { $said }：未設定 `rack`
 cause-topic-deleted = topic { $topic } 已連同訊息一起刪除。真實的用戶端可能重新建立它（auto.create.topics.enable），這裡的用戶端不會
 cause-topic-grown = 真實的用戶端更新中繼資料後會使用 { $topic } 的新 partition，這裡的用戶端不會
 cause-instant-recovery = broker { $broker } 瞬間就檢查完了很大的日誌，真實的 broker 會更晚恢復：請設定 log.recovery.rate
@@ -3069,6 +3071,7 @@ setting-partitions = partition 數
 setting-replicas = 每個 partition 的 broker，首選 leader 在前：[1,2,3] 或 [[1,2,3],[2,3,1]]
 setting-topic = topic；只有一個時可省略
 setting-partition = 使用哪個 partition；預設使用所有 partition
+setting-rack = 用戶端的機器所在的機架或可用區：用戶端承受該機架的延遲、鏈路切斷和故障
 setting-rate = 單位時間的訊息數，例如 100/s 或 30/m；不寫則生產者只在 `produce` 時傳送
 setting-count = 按該速率總共傳送的訊息數
 setting-start = 消費者從哪裡開始：offset 0，或最新的 offset

@@ -81,7 +81,8 @@ fn basics(run: &Run, partition: PartitionId) -> Vec<String> {
 
 /// What the script sets, as it is written there, but not where things are placed.
 fn written(text: &str, plan: &Plan) -> Vec<String> {
-    const PLACES: [&str; 5] = ["topic", "partition", "group.id", "broker.rack", "client.rack"];
+    const PLACES: [&str; 6] =
+        ["topic", "partition", "group.id", "rack", "broker.rack", "client.rack"];
     let (script, _) = parse(&mask(text));
     let mut found = Vec::new();
     for (line, statement) in script.statements() {

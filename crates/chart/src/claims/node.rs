@@ -36,6 +36,8 @@ pub enum OfNode {
     },
     /// It is the coordinator of a group that reads the partition.
     Coordinates,
+    /// The rack of a client's machine.
+    Rack(u16),
 }
 
 /// The other end of a link, by what it is called.
@@ -97,6 +99,7 @@ impl OfNode {
                 by_kind::note(with.lang, kind.name(), ["", &whom, &partition, "", ""])
             }
             OfNode::Coordinates => flow.coordinates_wordings(),
+            OfNode::Rack(rack) => chart.rack(with.names.schedule.rack_name(rack)).into(),
         }
     }
 }

@@ -81,6 +81,8 @@ pub enum OfGroup {
     WorksOn(u16),
     /// How long this member takes for a record.
     Takes(u16, Micros),
+    /// A member and its rack, where not all members are in that one.
+    RackOf(u16, u16),
 }
 
 impl OfReader {
@@ -177,6 +179,10 @@ impl OfGroup {
             Idle(member) => flow.idle(with.consumer(member)).into(),
             WorksOn(member) => flow.works_on_wordings(with.consumer(member)),
             Takes(_, time) => flow.takes_wordings(&length_label(time)),
+            RackOf(member, rack) => {
+                let rack = chart.rack(with.names.schedule.rack_name(rack));
+                chart.says(with.consumer(member), &rack).into()
+            }
         }
     }
 }

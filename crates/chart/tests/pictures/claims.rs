@@ -268,6 +268,12 @@ fn the_labels_of_random_scripts_are_true() {
 }
 
 #[test]
+fn the_labels_of_clients_in_racks_are_true() {
+    let seeds = 0..u64::from(highwater_testing::cases(20));
+    check(seeds.map(|seed| (format!("seed {seed}"), scripts::with_zones(seed))));
+}
+
+#[test]
 fn a_claim_about_another_time_is_noticed() {
     let run = run(reports::TWO_DOWN);
     let evidence = Evidence::new(&run);

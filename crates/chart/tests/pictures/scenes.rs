@@ -121,6 +121,20 @@ fn fast_records_play_as_stacks_and_the_line_stands_still() {
 }
 
 #[test]
+fn a_client_shows_its_rack() {
+    let script = |second: &str| {
+        format!(
+            "brokers 1..3\nbrokers 1..3 broker.rack=a\ncontroller 100 broker.rack=b\n\
+             topic orders replicas=[1,2,3]\nproducer web rate=2/s rack=b\n\
+             consumer x group.id=g rack=b\nconsumer y group.id=g {second}\nrun 10s"
+        )
+    };
+    let same = scene(&script("rack=b"), 9_000);
+    assert_eq!(labels(&same.svg).iter().filter(|own| own.0 == "rack b").count(), 2);
+    assert_says(&scene(&script("rack=a"), 9_000), &["rack b", "x: rack b"]);
+}
+
+#[test]
 fn consumers_are_pointers_with_brackets() {
     let group = scene(hard_case("group"), 23_200);
     assert_eq!(cells(&group, "group"), "10 11 12");

@@ -23,6 +23,7 @@ mod topics;
 mod transactions;
 mod two_lines;
 mod unclean;
+mod zones;
 
 use crate::tool::highwater;
 use serde_json::Value;

@@ -20,10 +20,7 @@ pub(super) fn client_repairs(run: &Run, ledger: &Ledger, waiting: &[GroupId]) ->
     }
     let faults = Faults::of(run);
     let repair = |client: Client| {
-        let node = match client {
-            Client::Producer(index) => run.producer_node(index.into()),
-            Client::Consumer(index) => run.consumer_node(index.into()),
-        };
+        let node = run.client_node(client);
         let fault = faults.last_at(node, run.now()).filter(|fault| fault.until.is_none())?;
         let is_paused = fault.kind == FaultKind::Paused(node);
         Some(Action::Client(client, if is_paused { ClientVerb::Resume } else { ClientVerb::Start }))

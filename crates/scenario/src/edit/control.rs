@@ -201,7 +201,8 @@ impl<'a> Source<'a> {
         self.script.statements().filter(move |(line, _)| here(line))
     }
 
-    /// Refuses a change that leaves a script with an error.
+    /// Refuses a change that leaves a script with an error. The clients of a rack that is gone
+    /// stay, in no rack.
     fn check(&self, change: &mut Change) -> Result<(), Refusal> {
         let found = compile(&replace(self.text, &mut change.replacements)).diagnostics;
         if !has_errors(&found) {
@@ -220,7 +221,11 @@ impl<'a> Source<'a> {
             moved += text.len() as i64 - range.len() as i64;
             line -= lines(text) - lines(&self.text[range.clone()]);
         }
-        Err(Refusal::Error(line.max(1) as u32, Box::new(error)))
+        let line = line.max(1) as u32;
+        if self.leave_rack(line, &error.problem, change) {
+            return self.check(change);
+        }
+        Err(Refusal::Error(line, Box::new(error)))
     }
 }
 

@@ -158,7 +158,8 @@ impl Lowering<'_> {
                     return self.not_possible(verb.word(), Thing::Node, node.span);
                 }
                 let nodes = self.nodes(node).into_iter();
-                nodes.map(|node| with_undo(process_action(verb, node))).collect()
+                let own = nodes.map(|node| with_undo(process_action(verb, node)));
+                own.chain(self.with_racks(verb, other)).collect()
             }
         }
     }
@@ -191,7 +192,7 @@ impl Lowering<'_> {
             }
             _ => [true, false].map(|on| Action::SetConsuming { consumer: index, on }).into(),
         };
-        if self.crashed_clients.contains(&&node.value) {
+        if self.crashed_clients.contains(&client) {
             start = of(ClientVerb::Start);
         }
         match verb {
@@ -250,7 +251,8 @@ impl Lowering<'_> {
         for from in from {
             for to in to.iter().filter(|to| !has_all || from != **to) {
                 let is_loop = from == *to && !has_role;
-                if is_loop || self.has_inside(from, *to) || self.has_inside(*to, from) {
+                let racks = &self.environment.racks;
+                if is_loop || from.surrounds(racks, *to) || to.surrounds(racks, from) {
                     self.report(link.from.span.to(link.to.span), Problem::SelfLink);
                     return Vec::new();
                 }
@@ -258,11 +260,6 @@ impl Lowering<'_> {
             }
         }
         links
-    }
-
-    /// Whether one end is a rack, and the other one of its nodes.
-    fn has_inside(&self, rack: Endpoint, other: Endpoint) -> bool {
-        rack.rack_nodes(&self.environment.racks).iter().any(|node| Endpoint::Node(*node) == other)
     }
 
     fn endpoints(&mut self, node: &Spanned<NodeRef>) -> Vec<Endpoint> {

@@ -169,8 +169,9 @@ mod tests {
     fn every_key_of_the_table_is_used() {
         assert_eq!(unused(Levels::BROKER), [""; 0]);
         assert_eq!(unused(Levels::CONTROLLER), ["num.partitions", "broker.rack"]);
-        assert_eq!(unused(Levels::PRODUCER), ["topic", "partition", "rate", "count", "client"]);
-        let apart = ["group.id", "enable.auto.commit", "topic", "partition", "client"];
+        let own = ["topic", "partition", "rack", "rate", "count", "client"];
+        assert_eq!(unused(Levels::PRODUCER), own);
+        let apart = ["group.id", "enable.auto.commit", "topic", "partition", "rack", "client"];
         assert_eq!(unused(Levels::CONSUMER), apart);
         assert_eq!(unused(Levels::FEATURE), [""; 0]);
     }

@@ -13,7 +13,7 @@ use highwater_protocol::config::{ConsumerConfig, ProducerConfig};
 use highwater_protocol::internal::TopicRole;
 use highwater_protocol::message::IsolationLevel;
 use highwater_protocol::{Acks, Micros, Time};
-use highwater_sim::schedule::{ConsumerSpec, ProducerSpec};
+use highwater_sim::schedule::{Client, ConsumerSpec, ProducerSpec};
 
 /// Most requests in flight that an idempotent producer may have (class `ProducerConfig`).
 const IDEMPOTENT_IN_FLIGHT_MAX: u16 = 5;
@@ -66,6 +66,7 @@ impl Lowering<'_> {
         config.calls_time_out = library.is_kafkas() && self.features.transaction_calls_time_out;
         self.make_transactional(&mut config, line, &reads);
         self.note_input(line, &reads);
+        self.note_rack(Client::Producer(self.producers.len() as u16), line, &reads);
         if config.enable_idempotence && given(&reads, IN_FLIGHT).is_none() {
             let in_flight = &mut config.max_in_flight_requests_per_connection;
             *in_flight = IDEMPOTENT_IN_FLIGHT_MAX.min(*in_flight);
@@ -136,6 +137,7 @@ impl Lowering<'_> {
             config.setting(&rule).map(|field| field.set(on.into()));
         }
         self.join_group(&mut config, &reads);
+        self.note_rack(Client::Consumer(self.consumers.len() as u16), line, &reads);
         config.is_of_release = library.is_kafkas();
         if !library.is_kafkas() {
             config.checks_positions &= match self.written.contains(&"consumers-check-positions") {

@@ -1,15 +1,19 @@
-//! Racks: which brokers and controllers are in each, and whom `rack a` means.
+//! Racks: which brokers, controllers and clients are in each, and whom `rack a` means.
 
-use super::settings::Read;
+use super::actions::{Doing, with_undo};
+use super::settings::{Read, given};
 use super::{Lowering, apply};
-use crate::ast::{Ids, Setting};
+use crate::ast::{ClientLine, Ids, NodeRef, ProcessVerb, Setting};
 use crate::diagnostic::{Problem, Thing};
 use crate::span::Spanned;
-use highwater_protocol::NodeId;
-use highwater_sim::schedule::Rack;
+use highwater_protocol::{NodeId, Time};
+use highwater_sim::schedule::{Action, Client, ClientVerb, Rack, TimedAction};
 
 /// The setting that puts a broker or a controller into a rack.
 pub(crate) const RACK: &str = "broker.rack";
+
+/// The setting that puts a client's machine there. It isn't Kafka's `client.rack`.
+pub(crate) const CLIENT_RACK: &str = "rack";
 
 /// Whether a line says nothing about its nodes but their rack.
 pub(crate) fn is_only_rack(settings: &[Setting]) -> bool {
@@ -20,6 +24,14 @@ pub(crate) fn is_only_rack(settings: &[Setting]) -> bool {
 pub(super) type Placement = (Option<Ids>, Read);
 
 impl Lowering<'_> {
+    pub(super) fn note_rack(&mut self, client: Client, line: &ClientLine, reads: &[Read]) {
+        let written = Setting::find(&line.settings, CLIENT_RACK);
+        if let Some((read, written)) = given(reads, CLIENT_RACK).zip(written) {
+            let name = Spanned::new(read.value.text().to_owned(), written.value.span);
+            self.placed_clients.push((client, name));
+        }
+    }
+
     /// Fills the racks. Controllers come after the clients: the numbers of the brokers' racks
     /// decide where replicas go, and must not depend on the controllers.
     pub(super) fn racks(&mut self) {
@@ -36,9 +48,47 @@ impl Lowering<'_> {
         }
         let rack = |(number, name): (u16, &String)| {
             let own = nodes.iter().filter(|(_, rack)| *rack == Some(number));
-            Rack { name: name.clone(), nodes: own.map(|(node, _)| *node).collect() }
+            let nodes = own.map(|(node, _)| *node).collect();
+            Rack { name: name.clone(), nodes, clients: Vec::new() }
         };
         self.environment.racks = (0..=u16::MAX).zip(&self.racks).map(rack).collect();
+        for (client, name) in std::mem::take(&mut self.placed_clients) {
+            for number in self.known_racks(&[name]) {
+                self.environment.racks[usize::from(number)].clients.push(client);
+            }
+        }
+    }
+
+    /// The clients of the racks that `node` names, if it names any.
+    pub(super) fn rack_clients(&self, node: &NodeRef) -> Vec<Client> {
+        let NodeRef::Racks(names) = node else { return Vec::new() };
+        let is_named = |rack: &&Rack| names.iter().any(|name| name.value == rack.name);
+        self.environment.racks.iter().filter(is_named).flat_map(|it| it.clients.clone()).collect()
+    }
+
+    /// What a verb for racks does to their clients. These share a failure, and no maintenance.
+    /// A client has no disk, so its power loss is a crash.
+    pub(super) fn with_racks(&self, verb: ProcessVerb, node: &NodeRef) -> Vec<Doing> {
+        let verb = match verb {
+            ProcessVerb::Crash | ProcessVerb::PowerLoss => ClientVerb::Crash,
+            ProcessVerb::Start => ClientVerb::Start,
+            ProcessVerb::Pause => ClientVerb::Pause,
+            ProcessVerb::Resume => ClientVerb::Resume,
+            ProcessVerb::Stop | ProcessVerb::Wipe => return Vec::new(),
+        };
+        let mut clients = self.rack_clients(node);
+        clients.retain(|client| verb != ClientVerb::Start || self.crashed_clients.contains(client));
+        clients.into_iter().map(|client| with_undo(Action::Client(client, verb))).collect()
+    }
+
+    /// How early an action of a line may come. A rack starts no client before that one's `from`.
+    pub(super) fn not_before(&self, action: &Action, line: &[TimedAction]) -> Time {
+        let Action::Client(client, ClientVerb::Start) = *action else { return Time::ZERO };
+        match client {
+            _ if line[0].action.node().is_none() => Time::ZERO,
+            Client::Producer(index) => self.producers[usize::from(index)].start,
+            Client::Consumer(index) => self.consumers[usize::from(index)].start,
+        }
     }
 
     /// The numbers of the racks that are meant, each once; reports those that are not there.

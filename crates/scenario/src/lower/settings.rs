@@ -2,7 +2,7 @@
 
 use super::configs::config_key;
 use super::throttles::throttle_key;
-use super::{Lowering, roles};
+use super::{CLIENT_RACK, Lowering, RACK, roles};
 use crate::ast::Setting;
 use crate::diagnostic::Problem;
 use crate::generation::name_of;
@@ -69,6 +69,9 @@ impl Lowering<'_> {
                 None => return Some(found),
             },
             _ if keys::is_known_to_kafka(&name, at) => return self.ignore(key),
+            Some(_) if name == CLIENT_RACK && keys::at_level(at).any(|key| key.name == RACK) => {
+                Problem::UnknownKey { key: name, suggestion: Some(RACK.to_owned()) }
+            }
             Some(found) => Problem::KeyNotHere { key: name, here: at, belongs: found.levels },
             None => match keys::last_release_with(&name) {
                 Some((_, last)) if self.generation.version() <= last => return self.ignore(key),
@@ -94,7 +97,7 @@ impl Lowering<'_> {
         // People shorten names, as in `min.isr`.
         let meant = match &*key {
             "replication" | "rf" | "factor" => "replication.factor".to_owned(),
-            "zone" | "az" | "dc" => "rack".to_owned(),
+            "zone" | "az" | "dc" => CLIENT_RACK.to_owned(),
             "disk" => "disk.size".to_owned(),
             _ => key.replace(".isr", ".insync.replicas"),
         };

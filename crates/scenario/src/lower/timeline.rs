@@ -9,7 +9,7 @@ use crate::diagnostic::{Problem, Thing};
 use crate::literal::Duration;
 use crate::span::{Span, Spanned};
 use highwater_protocol::{Micros, Time, order};
-use highwater_sim::schedule::{Repeat, TimedAction};
+use highwater_sim::schedule::{Client, Repeat, TimedAction};
 
 /// Without a `run` line, a repeated line has at least so many rounds.
 const ROUNDS_LEAST: u64 = 3;
@@ -80,7 +80,7 @@ impl Lowering<'_> {
             }
             for number in 0..count {
                 let later = |own: &TimedAction| TimedAction {
-                    at: own.at + every * number,
+                    at: (own.at + every * number).max(self.not_before(&own.action, &round.actions)),
                     action: own.action.clone(),
                 };
                 timed.extend(round.actions.iter().map(|own| (later(own), round.line)));
@@ -102,11 +102,25 @@ impl Lowering<'_> {
     fn note_crashed_clients(&mut self) {
         for (_, statement) in &self.statements {
             if let Statement::At { action, .. } = statement
-                && let Written::Process { verb: ProcessVerb::Crash, node } = action.bare()
-                && matches!(node.value, NodeRef::Producer(_) | NodeRef::Consumer(_))
-                && !self.crashed_clients.contains(&&node.value)
+                && let Written::Process { verb, node } = action.bare()
+                && matches!(verb, ProcessVerb::Crash | ProcessVerb::PowerLoss)
             {
-                self.crashed_clients.push(&node.value);
+                let named = match &node.value {
+                    NodeRef::Producer(name) => {
+                        let index = self.producers.iter().position(|it| it.name == *name);
+                        index.map(|index| Client::Producer(index as u16))
+                    }
+                    NodeRef::Consumer(name) => {
+                        let index = self.consumers.iter().position(|it| it.name == *name);
+                        index.map(|index| Client::Consumer(index as u16))
+                    }
+                    _ => None,
+                };
+                for client in self.rack_clients(&node.value).into_iter().chain(named) {
+                    if !self.crashed_clients.contains(&client) {
+                        self.crashed_clients.push(client);
+                    }
+                }
             }
         }
     }

@@ -81,7 +81,7 @@ impl Lowering<'_> {
     /// Notes the `input` of the next producer, which is joined once all clients are known.
     pub(super) fn note_input(&mut self, line: &ClientLine, reads: &[Read]) {
         let Some(input) = given(reads, "input") else { return };
-        let own = ["rate", "count", "transaction.interval"].into_iter();
+        let own = ["rate", "count", "transaction.interval", "rack"].into_iter();
         let own = own.filter_map(|key| Some((key, given(reads, key)?.span)));
         for (what, span) in own.chain(line.from.as_ref().map(|from| ("from", from.span))) {
             self.report(span, Problem::FollowsInput { what: what.to_owned() });

@@ -95,3 +95,8 @@ fn what_is_said_about_groups_is_true() {
 fn statements_hold_with_roles() {
     for_generated(scripts::with_roles, 10, statements);
 }
+
+#[test]
+fn statements_hold_with_zones() {
+    for_generated(|seed| scripts::with_zones(2 * seed + 1), 20, statements);
+}

@@ -305,6 +305,7 @@ fn phases_cover_every_outage_and_are_true() {
     for_generated(scripts::with_limits, 3, check);
     for_generated(scripts::with_keys, 5, check);
     for_generated(scripts::with_roles, 5, check);
+    for_generated(scripts::with_zones, 10, check);
     let [known, unknown] = TIME.each_ref().map(|time| time.load(Relaxed) / 1_000_000);
     assert!(unknown * 50 <= known + unknown, "{unknown} s unknown beside {known} s");
     #[expect(clippy::print_stderr, reason = "the figure of a long run, with `--nocapture`")]

@@ -252,6 +252,11 @@ fn every_row_is_true_of_its_run() {
 }
 
 #[test]
+fn rows_hold_with_zones() {
+    for_generated(scripts::with_zones, 10, rows);
+}
+
+#[test]
 fn rows_hold_in_scripts_that_have_shown_errors() {
     let seeds = [
         920_129, 920_135, // Outages that no partition has whole.

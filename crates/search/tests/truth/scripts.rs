@@ -134,6 +134,50 @@ pub(crate) fn with_racks(seed: u64) -> String {
     text
 }
 
+/// The same script with brokers and most clients in racks, which fail. Every other one has a group.
+pub(crate) fn with_zones(seed: u64) -> String {
+    let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 33));
+    let plain = if seed.is_multiple_of(2) { script(seed) } else { with_group(seed) };
+    let plain = plain.replace("0.8.1\n", "2.2\n").replace("0.8.2\n", "2.6\n");
+    let plain = plain.replace("kafka 0.9\n", "kafka 3.1\n");
+    let plan = highwater_scenario::compile(&plain).plan.expect("a valid script");
+    let racks = &["a", "b", "c"][..plan.schedule.brokers.len().min(3)];
+    let mut text = String::new();
+    for line in plain.lines() {
+        let is_client = line.starts_with("producer ") || line.starts_with("consumer ");
+        let _ = match is_client && !dice.one_in(4) {
+            true => writeln!(text, "{line} rack={}", dice.of(racks)),
+            false => writeln!(text, "{line}"),
+        };
+    }
+    for (broker, rack) in (1..=plan.schedule.brokers.len()).zip(racks.iter().cycle()) {
+        let _ = writeln!(text, "broker {broker} broker.rack={rack}");
+    }
+    for (controller, rack) in plan.schedule.voters.iter().zip(racks.iter().cycle()) {
+        let _ = writeln!(text, "controller {controller} broker.rack={rack}");
+    }
+    if dice.one_in(3) {
+        let _ = writeln!(text, "link rack a <-> rack b latency={}", dice.of(&["2ms", "30ms"]));
+    }
+    for _ in 0..dice.between(1, 2) {
+        let failure = dice.of(&[
+            "power-loss rack a",
+            "power-loss rack b",
+            "crash rack b",
+            "pause rack a",
+            "stop rack a",
+            "cut rack a <-> rack b",
+            "cut rack b -> rack a",
+            "cut rack a <-> all",
+            "slow rack a <-> rack b latency=400ms",
+        ]);
+        let (at, length) = (dice.between(1_000, 25_000), dice.between(100, 20_000));
+        let end = if dice.one_in(4) { String::new() } else { format!("for {length}ms") };
+        let _ = writeln!(text, "at {at}ms {failure} {end}");
+    }
+    text
+}
+
 /// The same script with a transactional producer that may fail, and a reader of its records.
 pub(crate) fn with_transactions(seed: u64) -> String {
     let dice = &mut Dice(Rng::stream(seed, Purpose::Placement, 16));

@@ -205,3 +205,8 @@ fn advice_keeps_crashes_and_never_leads_with_weaker_durability() {
 fn stories_hold_with_roles() {
     for_generated(scripts::with_roles, 10, statements);
 }
+
+#[test]
+fn stories_hold_with_zones() {
+    for_generated(scripts::with_zones, 10, statements);
+}

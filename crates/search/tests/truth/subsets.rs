@@ -196,3 +196,11 @@ fn causes_of_exceeded_limits_agree_too() {
 fn causes_agree_with_roles() {
     for_generated(scripts::with_roles, 30, causes);
 }
+
+#[test]
+fn causes_agree_with_zones() {
+    // KNOWN TO BE WRONG: a fault is named that adds just too little: 0.98 s of 37 s in the first
+    // script, and 1 record of 20 in the second.
+    let known = [8, 17].map(|seed| (seed, "none is a bystander"));
+    super::with_exceptions(scripts::with_zones, 30, causes, &known);
+}

@@ -27,3 +27,8 @@ fn comes_to_an_end(case: &Case, claims: &mut Claims) {
 fn running_on_comes_to_an_end() {
     for_generated(scripts::with_administrator, 6, comes_to_an_end);
 }
+
+#[test]
+fn running_on_ends_with_zones() {
+    for_generated(scripts::with_zones, 20, comes_to_an_end);
+}

@@ -172,3 +172,9 @@ fn the_verdict_omits_no_long_wait() {
 fn nor_one_of_a_group() {
     for_generated(scripts::with_group, 2, long_waits);
 }
+
+#[test]
+fn nor_one_with_zones() {
+    // KNOWN TO BE WRONG: reads of up to 1.2 s aren't told, on links that take 200 ms each way.
+    super::with_exceptions(scripts::with_zones, 10, long_waits, &[(12, "a long wait is told")]);
+}

@@ -1,6 +1,7 @@
 //! Racks: hosts that fail together, such as those of an availability zone.
 
-use super::{ActionKind, Endpoint, LinkSpec, Schedule, TimedAction};
+use super::{Action, ActionKind, Client, Endpoint, LinkSpec, Schedule, TimedAction};
+use crate::Run;
 use highwater_protocol::NodeId;
 use std::mem::discriminant;
 use std::ops::Range;
@@ -8,8 +9,10 @@ use std::ops::Range;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Rack {
     pub name: String,
-    /// Its brokers, then its controllers. Clients are in no rack.
+    /// Its brokers, then its controllers. In [`Run::racks`], its clients follow.
     pub nodes: Vec<NodeId>,
+    /// The clients whose machines are in it, whatever their `client.rack` says.
+    pub clients: Vec<Client>,
 }
 
 impl Rack {
@@ -29,25 +32,14 @@ impl Schedule {
         (0..).zip(&self.environment.racks).filter(|(_, rack)| !rack.nodes.is_empty())
     }
 
-    /// Where the same is done at once to every process of some racks: the indices of those
-    /// actions, and the racks. A rack with only one node doesn't count by itself.
-    pub fn rack_actions(&self) -> Vec<(Range<usize>, Vec<&Rack>)> {
-        let is_same = |one: &TimedAction, other: &TimedAction| {
-            one.at == other.at && discriminant(&one.action) == discriminant(&other.action)
+    /// The number of the rack that a client is in. A member's output is in that member's.
+    pub fn rack_of(&self, client: Client) -> Option<u16> {
+        let input = match client {
+            Client::Producer(index) => self.producers.get(usize::from(index))?.config.input,
+            Client::Consumer(_) => None,
         };
-        let of_process = |timed: &TimedAction| {
-            use ActionKind::{Crash, Pause, Recovery, Stop};
-            let is_it = matches!(timed.action.kind(), Crash | Stop | Pause | Recovery);
-            timed.action.node().filter(|_| is_it)
-        };
-        let (mut found, mut start) = (Vec::new(), 0);
-        for together in self.actions.chunk_by(is_same) {
-            let nodes: Vec<NodeId> = together.iter().filter_map(of_process).collect();
-            let racks = Rack::made_of(&self.environment.racks, &nodes);
-            found.extend(racks.map(|racks| (start..start + together.len(), racks)));
-            start += together.len();
-        }
-        found
+        let client = input.map_or(client, Client::Consumer);
+        Some(self.racks().find(|(_, rack)| rack.clients.contains(&client))?.0)
     }
 
     /// The name of the rack with this number.
@@ -56,7 +48,50 @@ impl Schedule {
     }
 }
 
+impl Run {
+    /// Where the same is done at once to every process of some racks: the indices of those
+    /// actions, and the racks. A rack with only one process doesn't count by itself.
+    pub fn rack_actions(&self) -> Vec<(Range<usize>, Vec<&Rack>)> {
+        let is_same = |one: &TimedAction, other: &TimedAction| {
+            let is_alike = match other.action {
+                // Clients follow the nodes, and their power loss is a crash.
+                Action::Client(client, _) => {
+                    self.schedule().rack_of(client).is_some()
+                        && one.action.kind() == other.action.kind()
+                }
+                _ => discriminant(&one.action) == discriminant(&other.action),
+            };
+            one.at == other.at && is_alike
+        };
+        let of_process = |timed: &TimedAction| {
+            use ActionKind::{Crash, Pause, Recovery, Stop};
+            let node = match timed.action {
+                Action::Client(client, _) => Some(self.client_node(client)),
+                ref other => other.node(),
+            };
+            node.filter(|_| matches!(timed.action.kind(), Crash | Stop | Pause | Recovery))
+        };
+        let (mut found, mut start) = (Vec::new(), 0);
+        for together in self.schedule().actions.chunk_by(is_same) {
+            let nodes: Vec<NodeId> = together.iter().filter_map(of_process).collect();
+            let racks = Rack::made_of(self.racks(), &nodes);
+            found.extend(racks.map(|racks| (start..start + together.len(), racks)));
+            start += together.len();
+        }
+        found
+    }
+}
+
 impl Endpoint {
+    /// Whether this end is a rack, and the other one of its nodes or clients.
+    pub fn surrounds(self, racks: &[Rack], other: Endpoint) -> bool {
+        let Endpoint::Rack(rack) = self else { return false };
+        racks.get(usize::from(rack)).is_some_and(|rack| {
+            rack.nodes.iter().any(|node| Endpoint::Node(*node) == other)
+                || rack.clients.iter().any(|client| Endpoint::from(*client) == other)
+        })
+    }
+
     /// The nodes of the rack at this end; none if it isn't a rack.
     pub fn rack_nodes(self, racks: &[Rack]) -> &[NodeId] {
         let Endpoint::Rack(rack) = self else { return &[] };
@@ -79,7 +114,11 @@ mod tests {
     #[test]
     fn only_whole_racks_are_named() {
         let ids = |ids: &[u16]| ids.iter().copied().map(NodeId).collect::<Vec<_>>();
-        let rack = |name: &str, nodes: &[u16]| Rack { name: name.to_owned(), nodes: ids(nodes) };
+        let rack = |name: &str, nodes: &[u16]| Rack {
+            name: name.to_owned(),
+            nodes: ids(nodes),
+            clients: Vec::new(),
+        };
         let racks = [rack("a", &[1, 2, 101]), rack("b", &[3, 4]), rack("c", &[5])];
         let named = |nodes: &[u16]| {
             let found = Rack::made_of(&racks, &ids(nodes))?;

@@ -2,7 +2,9 @@
 //! of nodes and topics.
 
 use crate::journal::{Entry, Outside};
-use crate::schedule::{Action, BrokerSpec, Endpoint, LinkSpec, Schedule, TimedAction, TopicSpec};
+use crate::schedule::{
+    Action, BrokerSpec, Client, Endpoint, LinkSpec, Rack, Schedule, TimedAction, TopicSpec,
+};
 use crate::world::host::HostId;
 use highwater_protocol::group::{GroupId, GroupKey};
 use highwater_protocol::internal::TopicRole;
@@ -40,6 +42,8 @@ pub(crate) struct Layout {
     creations: Vec<(u32, u16)>,
     /// See [`Schedule::has_retention`].
     pub(crate) has_retention: bool,
+    /// The schedule's, with the clients among their nodes.
+    pub(crate) racks: Vec<Rack>,
     pub(crate) lookups: crate::run::roles::Lookups,
 }
 
@@ -135,6 +139,7 @@ impl Layout {
             journal: Vec::new(),
             forgotten: 0,
             has_retention: schedule.has_retention(),
+            racks: Vec::new(),
             schedule,
             processes,
             by_node,
@@ -142,6 +147,12 @@ impl Layout {
             topics,
             creations,
         };
+        let with_clients = |mut rack: Rack| {
+            rack.nodes.extend(rack.clients.iter().map(|client| layout.client_node(*client)));
+            rack
+        };
+        layout.racks =
+            layout.schedule.environment.racks.iter().cloned().map(with_clients).collect();
         layout.expect_roles(0);
         layout
     }
@@ -283,6 +294,13 @@ impl Layout {
         self.node(self.consumers[index])
     }
 
+    pub(crate) fn client_node(&self, client: Client) -> NodeId {
+        match client {
+            Client::Producer(index) => self.producer_node(index.into()),
+            Client::Consumer(index) => self.consumer_node(index.into()),
+        }
+    }
+
     /// How many partitions the schedule has numbered.
     pub(crate) fn numbered_partitions(&self) -> u16 {
         self.topics.last().map_or(0, |last| last.first + last.partitions)
@@ -348,7 +366,7 @@ impl Layout {
             Endpoint::Program => self.program,
             Endpoint::Everyone => return self.processes().collect(),
             Endpoint::Rack(_) => {
-                let nodes = end.rack_nodes(&self.schedule.environment.racks);
+                let nodes = end.rack_nodes(&self.racks);
                 return nodes.iter().filter_map(|node| self.process(*node)).collect();
             }
         };
@@ -361,9 +379,8 @@ impl Layout {
         let mut links = Vec::new();
         for sender in self.processes_at(link.from) {
             let from = self.host(sender);
-            let racks = &self.schedule.environment.racks;
             let id = |process| self.schedule.node_id(self.node(process));
-            let is_meant = |it: &&usize| !link.is_inside(racks, id(sender), id(**it));
+            let is_meant = |it: &&usize| !link.is_inside(&self.racks, id(sender), id(**it));
             let hosts = receivers.iter().filter(is_meant).map(|it| self.host(*it));
             for to in hosts.filter(|to| *to != from) {
                 links.push((from, to));

@@ -209,7 +209,13 @@ fn is_bundle(links: &[LinkSpec]) -> bool {
 fn targets(names: Names, actions: &[&Action]) -> String {
     let nodes: Vec<NodeId> = actions.iter().filter_map(|it| it.node()).collect();
     let racks = Rack::made_of(&names.schedule.environment.racks, &nodes);
-    if let Some(racks) = racks.filter(|_| nodes.len() == actions.len()) {
+    let are_all_in = |racks: &Vec<&Rack>| {
+        actions.iter().all(|action| match action {
+            Action::Client(client, _) => racks.iter().any(|it| it.clients.contains(client)),
+            _ => action.node().is_some(),
+        })
+    };
+    if let Some(racks) = racks.filter(are_all_in) {
         return names.words.rack(&Vec::from_iter(racks.iter().map(|it| &*it.name)).join(","));
     }
     let link = |action: &Action| match action.target() {

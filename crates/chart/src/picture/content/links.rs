@@ -7,7 +7,7 @@ use crate::picture::parts::Part;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_sim::ledger::Interval;
 use highwater_sim::probe::Countdown;
-use highwater_sim::schedule::{Endpoint, LinkSpec};
+use highwater_sim::schedule::{Client, Endpoint, LinkSpec};
 use highwater_sim::{Action, Process};
 
 /// A link with less latency than this is not worth a note.
@@ -33,6 +33,11 @@ impl Instant<'_> {
             true => self.note(Rank::Cause, Tone::Warn, speed.of(node)).of(Part::Roles),
             false => self.note(Rank::Detail, Tone::Muted, speed.of(node)),
         })
+    }
+
+    pub(super) fn rack_note(&self, client: Client) -> Option<Note> {
+        let rack = self.run.schedule().rack_of(client)?;
+        Some(self.figure(Tone::Muted, OfNode::Rack(rack).of(self.run.client_node(client))))
     }
 
     /// Two round trips on the slowest link that the script declares. So long a wait is no news.

@@ -9,6 +9,7 @@ use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
 use highwater_protocol::{Acks, Micros};
 use highwater_sim::Series;
+use highwater_sim::schedule::Client;
 use highwater_sim::waits::Waiter;
 
 impl Instant<'_> {
@@ -39,7 +40,8 @@ impl Instant<'_> {
         let note = |rank, tone, value: OfProducer| self.note(rank, tone, value.of(index));
         let (config, node) =
             (&self.run.schedule().producers[index].config, self.run.producer_node(index));
-        let mut notes = Vec::from_iter(self.process_note(node));
+        let mut notes = Vec::from_iter(self.rack_note(Client::Producer(writer.producer)));
+        notes.extend(self.process_note(node));
         notes.extend(
             writer.elsewhere.map(|it| note(Rank::Cause, Tone::Muted, OfProducer::WritesTo(it))),
         );

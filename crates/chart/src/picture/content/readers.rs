@@ -14,6 +14,7 @@ use highwater_protocol::wait::WaitKind;
 use highwater_sim::Process;
 use highwater_sim::ledger::{DELAY, SkipCause};
 use highwater_sim::probe::Countdown;
+use highwater_sim::schedule::Client;
 
 impl Instant<'_> {
     pub(super) fn reader(&self, reader: &Reader) -> Card {
@@ -53,9 +54,24 @@ impl Instant<'_> {
         [self.source_note(reader), wait, outage].into_iter().flatten()
     }
 
+    /// The rack that all members share, or else that of each. The one at work gets the room.
+    fn rack_notes(&self, reader: &Reader) -> Vec<Note> {
+        let rack = |member: u16| self.run.schedule().rack_of(Client::Consumer(member));
+        let at_work = self.member_at_work(reader);
+        if reader.members.iter().all(|member| rack(*member) == rack(at_work)) {
+            return Vec::from_iter(self.rack_note(Client::Consumer(at_work)));
+        }
+        let note = |&member: &u16| {
+            let rank = if member == at_work { Rank::Figure } else { Rank::Detail };
+            Some(self.group_note(reader, rank, Tone::Muted, OfGroup::RackOf(member, rack(member)?)))
+        };
+        reader.members.iter().filter_map(note).collect()
+    }
+
     fn consumer(&self, reader: &Reader) -> Card {
         let index = reader.members[0];
-        let mut notes = Vec::from_iter(self.process_note(self.consumer_node(index)));
+        let mut notes = self.rack_notes(reader);
+        notes.extend(self.process_note(self.consumer_node(index)));
         let read =
             self.run.history().consumers[usize::from(index)].read.at(self.now.time).unwrap_or(0);
         notes.push(self.figure(Tone::Muted, OfReader::Read(read).of(reader.client())));
@@ -78,7 +94,8 @@ impl Instant<'_> {
             trouble: self.process_note(self.consumer_node(*index)),
             is_active: now.member == Some(*index) && !self.cast.is_whole,
         };
-        let (members, mut notes) = (reader.members.iter().map(member).collect(), Vec::new());
+        let members = reader.members.iter().map(member).collect();
+        let mut notes = self.rack_notes(reader);
         if !self.cast.is_whole {
             let offsets =
                 OfGroup::Offsets { position: now.position, committed: now.committed_offset };

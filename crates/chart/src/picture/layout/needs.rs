@@ -13,6 +13,7 @@ use crate::picture::rendered::Node;
 use crate::program::commits;
 use highwater_protocol::{NodeId, order};
 use highwater_sim::Run;
+use highwater_sim::schedule::Client;
 
 /// In a figure with chosen parts, so many brokers without a replica have a row. More share a card.
 const EMPTY_ROWS_MAX: usize = 3;
@@ -151,18 +152,21 @@ fn cards(flow: &ClusterPicture, run: &Run) -> Vec<CardNeeds> {
         all.extend(is_shown.then_some(CardNeeds { role, buttons, lines }));
     };
     let has = |part| flow.parts.has(part);
+    let in_rack = |client| run.schedule().rack_of(client).is_some();
     add(has(Part::Producers) && cast.program.is_some(), Role::Program, 0, 5);
     for (index, own) in cast.writers.iter().enumerate() {
         let can_send = flow.can_send(run, Node::Producer(own.producer)).is_some();
         let lines = if has(Part::Acks) || has(Part::Latency) { 3 } else { 0 };
         // An error takes two lines.
         let lines = lines + 2 * u8::from(lines > 0 && own.errors.len() + own.refusals.len() > 0);
+        let lines = lines + u8::from(in_rack(Client::Producer(own.producer)));
         add(has(Part::Producers), Role::Writer(index), can_send.into(), lines);
     }
     for (index, own) in cast.readers.iter().enumerate() {
         let names =
             own.members.iter().map(|it| run.schedule().consumers[usize::from(*it)].name.clone());
         let (buttons, lines) = own.group.map_or((0, 1), |_| (chip_rows(&Vec::from_iter(names)), 2));
+        let lines = lines + u8::from(own.members.iter().any(|it| in_rack(Client::Consumer(*it))));
         add(has(Part::Consumers), Role::Reader(index), buttons, lines);
     }
     // Where only clients fail, the controller has nothing to do.

@@ -233,6 +233,10 @@ pub(crate) fn of_group(case: Case, index: usize, value: &OfGroup) -> bool {
             .iter()
             .all(|it| it.owners.iter().rfind(|it| it.0 <= case.time).unwrap().1 != Some(member)),
         WorksOn(member) => repeats().any(|it| it.earlier.0 == member && case.time < it.earlier.1),
+        RackOf(member, rack) => {
+            let rack = &case.run.racks()[usize::from(rack)];
+            rack.nodes.contains(&case.run.consumer_node(member.into()))
+        }
         Takes(member, time) => case.run.schedule().process_time(member, case.time) == time,
     }
 }

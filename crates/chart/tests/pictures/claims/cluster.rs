@@ -59,6 +59,7 @@ pub(crate) fn of_node(case: Case, id: NodeId, value: &OfNode) -> bool {
                     .any(|wait| (wait.node, wait.kind, &wait.peers[..]) == (id, kind, peers))
             })
         }
+        OfNode::Rack(rack) => case.run.racks()[usize::from(rack)].nodes.contains(&id),
         OfNode::Coordinates => {
             let mut offsets =
                 case.run.history().groups.iter().filter_map(|it| it.offsets_partition);

@@ -35,7 +35,7 @@ impl Sentences {
         let t = highwater_words::step(self.lang());
         let (who, many, racks) = self.targets(similar);
         let (who, many) = (&who, &count(many));
-        let said = match similar[0].kind {
+        let said = match similar[0].told() {
             FaultKind::Crashed(_) if self.is_restart(similar) => t.killed(who),
             FaultKind::Stopped(_) if self.is_restart(similar) => t.restarted(who),
             FaultKind::Crashed(_) => t.crashed(who),

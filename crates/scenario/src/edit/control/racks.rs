@@ -1,9 +1,11 @@
 //! Racks and controllers: how many there are, and which nodes are in which rack.
 
-use super::{Change, Control, Replacement, Source, add_line, without_line, without_words};
+use super::{Change, Control, Place, Replacement, Source, add_line, without_line, without_words};
 use crate::ast::{Ids, Line, NodeRef, Setting, Statement, Value};
-use crate::lower::{RACK, is_only_rack};
+use crate::diagnostic::Problem;
+use crate::lower::{CLIENT_RACK, RACK, is_only_rack};
 use highwater_protocol::order;
+use std::ops::Range;
 
 /// One for each letter.
 pub(super) const RACKS_MAX: usize = 26;
@@ -174,6 +176,24 @@ impl<'a> Source<'a> {
                 ));
             }
         }
+    }
+
+    /// Takes the rack out of a client's line if the change has removed that rack, and tells so.
+    pub(super) fn leave_rack(&self, number: u32, problem: &Problem, change: &mut Change) -> bool {
+        let rack =
+            self.statements().find(|(line, _)| line.number == number).and_then(|(_, own)| {
+                Place::of_producer(own).or_else(|| Place::of_consumer(own))?.1.get(CLIENT_RACK)
+            });
+        let (Some(rack), Problem::UnknownRack { .. } | Problem::NoRacks { .. }) = (rack, problem)
+        else {
+            return false;
+        };
+        let removal = without_words(self.text, rack.span().range());
+        let Range { start, end } = removal.range;
+        let is_free =
+            change.replacements.iter().all(|it| it.range.end <= start || end <= it.range.start);
+        change.replacements.extend(is_free.then_some(removal));
+        is_free
     }
 
     /// The brokers of each of these racks.

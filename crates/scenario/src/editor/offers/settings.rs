@@ -69,7 +69,7 @@ impl Offers<'_> {
             "input" => self.names(Thing::Consumer),
             "topic" => self.names(Thing::Topic),
             "group.id" => self.names(Thing::Group),
-            "broker.rack" | "client.rack" => self.racks(),
+            "broker.rack" | "client.rack" | "rack" => self.racks(),
             _ => Vec::new(),
         };
         if name == "acks" {
@@ -95,7 +95,7 @@ impl Offers<'_> {
         let kind = if let Kind::OrNone(kind) = key.kind { *kind } else { key.kind };
         let words: &[&str] = match (key.name, kind) {
             (_, Kind::Replicas) => return vec![self.script.usual_replicas()],
-            ("input" | "topic", _) => &[],
+            ("input" | "topic" | "rack", _) => &[],
             ("group.id", _) => &["billing"],
             ("broker.rack" | "client.rack", _) => &["a", "b", "c"],
             ("log.dirs", _) => &["d1,d2"],

@@ -3,7 +3,7 @@
 
 use super::super::phases::{agrees, reported};
 use super::{Witness, before};
-use highwater_explain::why::{Because, InGroup, InTransaction, Unclean};
+use highwater_explain::why::{Because, InGroup, InTransaction, Unclean, What};
 use highwater_protocol::config::{CommitMode, ProducerConfig};
 use highwater_protocol::group::Departure;
 use highwater_protocol::message::IsolationLevel;
@@ -112,7 +112,19 @@ impl Witness<'_> {
                     | Event::BrokerNodeCreated { broker } if broker == own)
             }
             UncleanAllowed { by: Unclean::LastKnownLeader, leader } => {
-                self.states(Time::ZERO, at).iter().any(|then| then.last_known_elr.contains(&leader))
+                // A group's harm can come from an election in the partition of its offsets.
+                let group = match self.subject.what {
+                    What::Harm(harmed) => harmed.group,
+                    _ => None,
+                };
+                let history = run.history();
+                let offsets =
+                    group.and_then(|id| history.groups[usize::from(id.0)].offsets_partition);
+                let of_offsets = offsets.and_then(|id| history.partition(id)).into_iter();
+                let changes = of_offsets.flat_map(|own| own.changes_until(at));
+                let mut states =
+                    changes.map(|it| &*it.2.registration).chain(self.states(Time::ZERO, at));
+                states.any(|then| then.last_known_elr.contains(&leader))
             }
             UncleanAllowed { .. } | Asked => {
                 self.did(at, |action| action.kind() == ActionKind::Admin)

@@ -7,6 +7,7 @@ use crate::text::duration;
 use crate::view::{MenuRow, RowKind};
 use highwater_protocol::group::GroupId;
 use highwater_protocol::{Micros, NodeId, Time};
+use highwater_scenario::ast::Value;
 use highwater_sim::Process;
 use highwater_sim::ledger::DELAY;
 use highwater_sim::schedule::{Client, ConsumerSpec};
@@ -75,6 +76,7 @@ impl Menus<'_> {
         }
         let client = input.map_or(Client::Producer(index), Client::Consumer);
         rows.extend(self.client_faults(client));
+        rows.extend(self.client_zone(client));
         rows.extend([self.settings(Owner::Producer(name.clone())), rule(), self.removal(client)]);
         Some(rows)
     }
@@ -101,6 +103,7 @@ impl Menus<'_> {
             rows.push(act("Commit", x.menu_commit_offsets, "", format!("commit {name}")));
         }
         rows.extend(spec.group().map(|_| self.static_member(spec)));
+        rows.extend(self.client_zone(client));
         rows.extend([self.settings(Owner::Consumer(name.clone())), rule()]);
         if spec.group().is_some() {
             let join = Build::Join(name.clone(), Time(self.time.0 / 1_000 * 1_000));
@@ -135,13 +138,33 @@ impl Menus<'_> {
         Some(act("SlowMember", x.menu_slow_down, &x.menu_per_record(&duration(time)), slow))
     }
 
-    fn removal(&self, client: Client) -> MenuRow {
+    /// The zones that a client can move to, or none.
+    fn client_zone(&self, client: Client) -> Option<MenuRow> {
+        let (own, mut chosen) = (self.schedule.rack_of(client), 0);
+        let put = |name| Some(Msg::Put(self.owner(client), "rack".to_owned(), name));
+        let mut options = vec![("–".to_owned(), put(String::new()))];
+        for (number, rack) in self.schedule.racks() {
+            if Some(number) == own {
+                chosen = options.len();
+            }
+            options.push((rack.name.clone(), put(Value::Word(rack.name.clone()).to_string())));
+        }
+        options[chosen].1 = None;
+        (options.len() > 1)
+            .then(|| row("client-zone", self.x.menu_zone, "", RowKind::Choice(options, chosen)))
+    }
+
+    fn owner(&self, client: Client) -> Owner {
         let (producers, consumers) = (&self.schedule.producers, &self.schedule.consumers);
-        let owner = match client {
+        match client {
             Client::Producer(index) => Owner::Producer(producers[usize::from(index)].name.clone()),
             Client::Consumer(index) => Owner::Consumer(consumers[usize::from(index)].name.clone()),
-        };
-        build("Remove", &self.x.remove(&self.name(client.into())), "", Build::Remove(vec![owner]))
+        }
+    }
+
+    fn removal(&self, client: Client) -> MenuRow {
+        let removal = Build::Remove(vec![self.owner(client)]);
+        build("Remove", &self.x.remove(&self.name(client.into())), "", removal)
     }
 
     fn client_faults(&self, client: Client) -> Rows {

@@ -141,9 +141,8 @@ impl Menus<'_> {
 
     /// Whether an end is, or includes, another.
     fn covers(&self, wide: Endpoint, end: Endpoint) -> bool {
-        let inside = wide.rack_nodes(&self.schedule.environment.racks);
         [end, Endpoint::Everyone].contains(&wide)
-            || inside.iter().any(|id| Endpoint::Node(*id) == end)
+            || wide.surrounds(&self.schedule.environment.racks, end)
             || wide == Endpoint::Node(ACTIVE_CONTROLLER) && end == self.controller_end()
     }
 
