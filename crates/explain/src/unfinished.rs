@@ -14,7 +14,9 @@ use highwater_scenario::{Names, edit};
 use highwater_sim::ledger::harms::{GroupHealth, Harms, Kind};
 use highwater_sim::ledger::{DELAY, Ledger, TransactionFate};
 use highwater_sim::{Action, Run, Schedule};
-use repairs::{client_repairs, lifted_throttles, lower_minimums, new_disks, speed_ups};
+use repairs::{
+    client_repairs, lifted_throttles, lower_minimums, new_disks, rack_clients, speed_ups,
+};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Unfinished {
@@ -179,6 +181,7 @@ impl Unfinished {
         let recovery = failover(schedule) + timeout;
         let until = next + recovery;
         let until = Time(until.0.div_ceil(ROUND.0).saturating_mul(ROUND.0));
+        repairs.extend(rack_clients(run, &repairs));
         let repairs = [new_disks(run, &repairs), repairs].concat();
         Some(Unfinished { repairs, is_stuck, can_lose: is_at_risk, at, until })
     }

@@ -19,12 +19,7 @@ pub(super) fn client_repairs(run: &Run, ledger: &Ledger, waiting: &[GroupId]) ->
         return Vec::new();
     }
     let faults = Faults::of(run);
-    let repair = |client: Client| {
-        let node = run.client_node(client);
-        let fault = faults.last_at(node, run.now()).filter(|fault| fault.until.is_none())?;
-        let is_paused = fault.kind == FaultKind::Paused(node);
-        Some(Action::Client(client, if is_paused { ClientVerb::Resume } else { ClientVerb::Start }))
-    };
+    let repair = |client| Some(client_repair(run, &faults, client)?.1);
     let is_out = |outages: &Outages| outages.lasts_until(run.now());
     let producers = (0..).zip(&ledger.producers).filter(|(_, own)| is_out(&own.outages));
     let consumers = (0..).zip(&ledger.consumers).filter(|(_, own)| is_out(&own.outages));
@@ -36,6 +31,30 @@ pub(super) fn client_repairs(run: &Run, ledger: &Ledger, waiting: &[GroupId]) ->
         members.map(|(index, _)| repair(Client::Consumer(index))).collect::<Option<Vec<Action>>>()
     };
     alone.filter_map(repair).chain(waiting.iter().filter_map(of_group).flatten()).collect()
+}
+
+/// What brings back the clients that failed with their racks, unless it is among `known`.
+pub(super) fn rack_clients(run: &Run, known: &[Action]) -> Vec<Action> {
+    let mut repairs = Vec::new();
+    if run.racks().iter().any(|rack| !rack.clients.is_empty()) {
+        let (faults, together) = (Faults::of(run), run.rack_actions());
+        for client in run.racks().iter().flat_map(|rack| &rack.clients) {
+            let Some((action, repair)) = client_repair(run, &faults, *client) else { continue };
+            if together.iter().any(|(all, _)| all.contains(&action)) && !known.contains(&repair) {
+                repairs.push(repair);
+            }
+        }
+    }
+    repairs
+}
+
+/// The index of the action that keeps a client down or paused, and what ends that.
+fn client_repair(run: &Run, faults: &Faults, client: Client) -> Option<(usize, Action)> {
+    let node = run.client_node(client);
+    let fault = faults.last_at(node, run.now()).filter(|fault| fault.until.is_none())?;
+    let is_paused = fault.kind == FaultKind::Paused(node);
+    let verb = if is_paused { ClientVerb::Resume } else { ClientVerb::Start };
+    Some((fault.action as usize, Action::Client(client, verb)))
 }
 
 /// Lowers each `min.insync.replicas` that stops writes because a partition has fewer replicas.

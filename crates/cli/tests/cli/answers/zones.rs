@@ -61,3 +61,9 @@ fn a_client_loses_power_with_its_zone() {
     in_full(&script("rack=a", "", "at 20s crash broker 1\nat 20s crash controller 101"))
         .lacks("rack a");
 }
+
+#[test]
+fn the_repair_of_a_zone_starts_its_clients_too() {
+    verdict(&script("rack=a", "rack=c", "at 20s power-loss racks a,b"))
+        .says(&["`at 130s start broker 1`", "`at 130s start producer pay`"]);
+}
