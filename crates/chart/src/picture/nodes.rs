@@ -60,7 +60,7 @@ pub(super) fn node_of(run: &Run, party: Party) -> Node {
 
 impl Instant<'_> {
     pub(super) fn is_rack_down(&self, rack: u16) -> bool {
-        let nodes = Endpoint::Rack(rack).rack_nodes(&self.run.schedule().environment.racks);
+        let nodes = Endpoint::Rack(rack).rack_nodes(self.run.racks());
         nodes.iter().all(|id| self.probe.process(*id) == Process::Down)
     }
 
