@@ -55,9 +55,9 @@ fn it_names_none_that_does_not() {
 
 #[test]
 fn a_client_loses_power_with_its_zone() {
-    in_full(&script("rack=a", "rack=b", "at 20s power-loss rack a for 40s"))
-        .says(&["Rack a lost power"])
-        .lacks("crashed");
+    in_full(&script("rack=a", "rack=a", "at 20s power-loss rack a for 40s"))
+        .says(&["Consumer ledger lost power with the rest of rack a", "Rack a lost power"])
+        .lacks("ledger crashed");
     in_full(&script("rack=a", "", "at 20s crash broker 1\nat 20s crash controller 101"))
         .lacks("rack a");
 }
