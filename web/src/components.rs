@@ -22,6 +22,7 @@ pub(crate) mod groups;
 pub(crate) mod header;
 mod held;
 pub(crate) mod icon;
+mod labels;
 pub(crate) mod legend;
 pub(crate) mod lesson;
 mod linked;

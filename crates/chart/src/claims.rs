@@ -7,6 +7,7 @@
 mod controller;
 mod harm;
 mod log;
+mod meanings;
 mod node;
 mod partitions;
 mod producer;

@@ -12,7 +12,7 @@ use crate::options::Options;
 use crate::picture::parts::Parts;
 use crate::pyramid::Cache;
 use crate::scale::{TimeAxis, ValueScale, clamped, time_label};
-use crate::shapes::{Anchor, Chart, Class, Item, Shape};
+use crate::shapes::{Anchor, Chart, Class, Item, Rect, Shape};
 use highwater_protocol::{NodeId, Time};
 use highwater_sim::{History, PartitionHistory, Schedule};
 use highwater_words::{ChartTexts, Wordings};
@@ -46,6 +46,8 @@ pub(crate) struct Frame<'a> {
     /// For the series of an earlier run.
     pub earlier: Cache,
     pub labeler: Rc<Labeler<'a>>,
+    /// What the last title has left free of its row.
+    pub beside_title: Rect,
 }
 
 impl<'a> Frame<'a> {
@@ -92,6 +94,7 @@ impl<'a> Frame<'a> {
             picture,
             overlay: Overlay::default(),
             earlier: Cache::default(),
+            beside_title: Rect::default(),
             labeler: Rc::new(Labeler::new(names, options.language)),
         };
         frame.picture.title = frame.title();

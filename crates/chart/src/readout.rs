@@ -6,6 +6,7 @@ pub use groups::GroupReadout;
 pub(crate) use groups::{groups_at, total_lag};
 
 use crate::charts::content::segments::{band, first_gain};
+use crate::falls;
 use crate::shapes::Class;
 use highwater_protocol::{LeaderEpoch, NodeId, Offset, PartitionId, Time, order};
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Series};
@@ -21,6 +22,7 @@ pub struct Readout {
     /// The in-sync replicas by the controller, ascending.
     pub isr: Vec<NodeId>,
     pub min_insync_replicas: Option<i64>,
+    /// As clients know it. A new leader's own can be lower.
     pub high_watermark: Option<Offset>,
     /// By broker id, ascending.
     pub replicas: Vec<ReplicaReadout>,
@@ -89,7 +91,9 @@ pub fn readout(history: &History, partition: PartitionId, time: Time) -> Option<
             .collect(),
         groups: groups_at(history, partition, time),
         log_start_offset: history.log_start(partition).and_then(|start| start.at(time)),
-        last_stable_offset: history.last_stable(partition).and_then(|own| own.at(time)),
+        last_stable_offset: history
+            .last_stable(partition)
+            .and_then(|own| falls::drawn(found, own, time)),
     })
 }
 
@@ -105,7 +109,8 @@ pub(crate) fn election(partition: &PartitionHistory, time: Time) -> Option<(Node
 /// from when the leader hears of its election.
 pub(crate) fn high_watermark(partition: &PartitionHistory, time: Time) -> Option<Offset> {
     let marks = &partition.high_watermark;
-    let (since, mark) = marks.get(marks.count_until(time).checked_sub(1)?);
+    let since = marks.get(marks.count_until(time).checked_sub(1)?).0;
+    let mark = falls::drawn(partition, marks, time)?;
     let new_leaders_end = || {
         let (leader, elected) = election(partition, time).filter(|it| it.1 > since)?;
         let own = partition.replica(leader)?;

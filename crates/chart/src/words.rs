@@ -34,7 +34,7 @@ pub(crate) const BANDS: [Band; 19] = [
 /// no band. A mixed band is named after its number of `changes`.
 pub(crate) fn band_names(words: &ChartTexts, class: Class, changes: &str) -> Wordings {
     match class {
-        Class::Mixed => words.mixed_wordings(changes),
+        Class::Mixed => words.mixed(changes).into(),
         Class::InSync => words.in_sync_wordings(),
         Class::CutInSync => words.cut_in_sync_wordings(),
         Class::Deposed => words.lane_deposed_wordings(),

@@ -309,6 +309,7 @@ impl Charts<'_> {
             isr_size: changes.iter().map(|it| (it.0, it.2.registration.isr.len() as i64)).collect(),
             min_insync_replicas: minimum.collect(),
             high_watermark: Series::default(),
+            hides_lower_mark: false,
             replicas: known.iter().copied().filter_map(replica).collect(),
             changes,
         }

@@ -10,6 +10,8 @@ use highwater_words::Lang;
 use std::cell::RefCell;
 
 pub const TITLE_MAX: usize = 60;
+/// A picture has room for more than a menu.
+const TITLE_FOR_OTHERS_MAX: usize = 150;
 
 /// The title of a script by its text alone. A changed example keeps the example's title.
 pub fn of(text: &str, lang: Lang) -> String {
@@ -40,7 +42,8 @@ pub fn for_others(text: &str, lang: Lang) -> String {
         Some(example) if !is_example_as_published(&text) => {
             highwater_words::page(lang).edited(example.title.get(lang))
         }
-        _ => of(&text, lang),
+        Some(example) => example.title.get(lang).to_owned(),
+        None => heading_within(&text, TITLE_FOR_OTHERS_MAX).unwrap_or_else(|| of(&text, lang)),
     }
 }
 
@@ -52,9 +55,13 @@ pub fn is_example_as_published(text: &str) -> bool {
 
 /// The title that a text gives itself: its first comment, if that stands above the cluster.
 pub fn heading(text: &str) -> Option<String> {
+    heading_within(text, TITLE_MAX)
+}
+
+fn heading_within(text: &str, most: usize) -> Option<String> {
     let lines = parse(&mask(text)).0.lines;
     let first = lines[heading_at(&lines)?].comment.as_deref()?;
-    Some(shortened(first.trim_end_matches('.')))
+    Some(cut(first.trim_end_matches('.'), most))
 }
 
 /// The index of that comment.
@@ -139,8 +146,12 @@ pub fn cluster(text: &str, lang: Lang) -> String {
 
 /// At most [`TITLE_MAX`] characters, and none that could disturb a line of text.
 pub fn shortened(title: &str) -> String {
+    cut(title, TITLE_MAX)
+}
+
+fn cut(title: &str, most: usize) -> String {
     let plain = title.split_whitespace().collect::<Vec<_>>().join(" ");
-    let mut short: String = plain.chars().filter(|c| !c.is_control()).take(TITLE_MAX).collect();
+    let mut short: String = plain.chars().filter(|c| !c.is_control()).take(most).collect();
     if short.chars().count() < plain.chars().count() {
         // Whole words, where there are spaces between them.
         if let Some((whole, _)) = short.rsplit_once(' ') {

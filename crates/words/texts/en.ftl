@@ -639,6 +639,11 @@ page-faults-keys = Left and right move a fault, up and down go to the next one, 
 page-faults-none = Choose a time here to add a fault
 # $count, $time
 page-faults-together = { $count } faults from { $time } on
+page-faults-later =
+    { $count ->
+        [one] { $count } later fault
+       *[other] { $count } later faults
+    }
 page-fault-when = at { $time }
 # $fault, $time
 page-fault-at = { $fault } at { $time }
@@ -3042,16 +3047,20 @@ chart-isr-title = In-sync replicas
 # $count, $all
 chart-isr-value = { $count } of { $all }
 chart-minimum = minimum { $count }
+chart-isr-empty = empty
+# $isr, $time
+chart-isr-at = { $isr } at { $time }
 chart-below-minimum = below the minimum of { $count }
-    .short = too few
+    .short = too few in sync
 chart-offsets-title = Committed offset
+chart-offsets-title-both = Committed offsets
 chart-writes-title = Writes
 # $count, $all
 chart-writes-value = { $count } of { $all } partitions take them
 chart-takes-writes = writes
 chart-no-writes-up-to = no writes for up to { $length }
-    .short = none, up to { $length }
-    .shorter = none
+    .short = no writes
+    .shorter = stopped
 # $topic, $count
 chart-whole-topic = { $topic }, all { $count }
 chart-topic-heading = topic { $name }
@@ -3084,6 +3093,11 @@ chart-lane-removing = to be removed
 chart-line-written = written
 chart-line-position = position
 chart-line-commit = group's commit
+chart-line-of-partition = the partition's
+chart-line-of-partition-remark = (high watermark)
+chart-line-of-group = group { $name }'s
+    .short = { $name }'s
+    .shorter = the group's
 chart-line-stable = last stable
 chart-line-start = log start
 # $broker, $offset
@@ -3095,7 +3109,6 @@ chart-held-size = records too large
 chart-held-throttle = throttled
 chart-held-cut = link cut
 chart-held-minimum = too few replicas
-    .short = too few
 # $client, $brokers
 chart-held-client = { $client } waits for { $brokers }
     .short = waits for { $brokers }
@@ -3103,8 +3116,8 @@ chart-held-nodes = waits for { $brokers }
 chart-held-leader = no working leader
     .short = no leader
 chart-refuses-writes = below the minimum: refuses acks=all
-    .short = below the minimum
-    .shorter = too few
+    .short = refuses acks=all
+    .shorter = too few in sync
 # $offset, $broker
 chart-falls-unaware = falls to { $offset }, the last that { $broker } knew as follower
     .short = falls: the new leader knew less
@@ -3130,9 +3143,8 @@ chart-nothing-commits = nothing commits
 chart-not-preferred = { $broker }, not preferred
 chart-some-of-them = some: { $state }
 chart-many-changes = many changes
-chart-often-short = often too few
+chart-often-short = often too small
 chart-many-transactions = short transactions
-    .short = short
 chart-producers = Producers, records/s
 chart-producers-more = { $count } more not shown
 chart-brokers = { $count } brokers
@@ -3175,7 +3187,6 @@ chart-recovers = recovers { $size }
 chart-throttled = throttled to { $rate }/s
     .short = throttled
 chart-mixed = { $count } changes
-    .short = ×{ $count }
 
 ## Charts: ISR
 
@@ -3230,7 +3241,7 @@ chart-mark-at-risk = { $count } at risk
 chart-named-controller = controller { $id }
 chart-no-controller = no active controller, so no new leaders
     .short = no active controller
-    .shorter = none
+    .shorter = no controller
 chart-named-producer = producer { $name }
 chart-named-consumer = consumer { $name }
 chart-no-writes = no writes for { $length }
@@ -3652,7 +3663,12 @@ flow-registered = ISR [{ $isr }], leader epoch { $epoch }
     .short = ISR [{ $isr }]
 # $topic, $count
 flow-grid-folded = { $topic } ×{ $count }
-flow-leads = leads { $count }
+flow-leads =
+    { $count ->
+        [one] leads { $count } partition
+       *[other] leads { $count } partitions
+    }
+    .short = leader ×{ $count }
 flow-no-working-leader = no working leader
     .short = leader away
 # $what, $detail
@@ -3830,10 +3846,9 @@ flow-unflushed = { $count } unflushed, now gone
 flow-follower = follower
 flow-took = the last took { $time }
     .short = took { $time }
-# $led, $followed, $all
-flow-leads-and-follows = leads { $led }, follows { $followed }
-    .short = leads { $led } of { $all }
-    .shorter = leads { $led }
+# $led, $followed
+flow-leads-and-follows = leader ×{ $led }, follower ×{ $followed }
+    .short = leader ×{ $led }
 # $group, $offset
 flow-pointer-of-group = { $group }'s committed offset { $offset }
     .short = { $group }'s commit { $offset }
@@ -7784,7 +7799,7 @@ term-high-watermark = high watermark
 term-high-watermark-meaning = The high watermark is where the committed records end: every in-sync replica has them, and consumers may read them.
 term-high-watermark-anchor = the-high-watermark
 term-committed-offset = committed offset
-term-committed-offset-meaning = A group's committed offset is where it goes on after a restart or a rebalance.
+term-committed-offset-meaning = A group's committed offset is where it goes on after a restart or a rebalance. The partition's is the high watermark, up to which anybody may read.
 term-committed-offset-anchor = a-groups-committed-offset
 term-leader-meaning = The leader is the one replica of a partition that takes writes.
 term-leader-anchor = the-leader
@@ -7805,3 +7820,56 @@ term-partition-anchor = partitions
 term-replica = replica
 term-replica-meaning = A replica is one broker's copy of a partition.
 term-replica-anchor = replicas
+term-log-anchor = a-log
+term-acks-anchor = acks
+term-minimum-anchor = the-minimum
+term-broker-meaning = A broker is one server of the cluster. It stores replicas of partitions.
+term-topic-meaning = A topic is a named stream of records, divided into partitions.
+term-producer-meaning = A producer is a client that writes records to a partition's leader.
+term-consumer-meaning = A consumer is a client that reads committed records, in their order.
+term-group-meaning = A consumer group shares partitions among its members. Each partition has one member at a time.
+term-rack-meaning = A rack is a set of machines that can fail together, such as a zone.
+term-program-meaning = Your own program, as the brokers see it.
+term-record-meaning = A record's offset is its place in the log. A stack stands for several records.
+term-uncommitted-meaning = These records are above the high watermark. Consumers can't read them yet, and an election can remove them.
+term-message-meaning = A request is on its way. It shows the records that it carries, or the offset that it asks for.
+term-down-meaning = Its process isn't running. What it wrote to its disk is out of reach until it starts again.
+term-paused-meaning = Its process is paused, as in a long garbage collection. It keeps its memory, but answers nobody.
+term-restart-meaning = A broker that stops first hands over its partitions. One that starts first reads its logs and registers.
+term-slow-meaning = This takes longer than usual, and so does everything that waits for it.
+term-disk-meaning = How full the broker's disk is. Once it is full, the replicas on it fail.
+term-cut-meaning = A network link is cut. Both ends run, but nothing gets through until the link heals.
+term-wait-meaning = What this node is waiting for. It makes no progress until that happens.
+term-coordinator-meaning = A coordinator is the broker that stores a group's committed offsets, or the state of a transaction. Nothing can be committed without it.
+term-out-of-sync-meaning = A replica outside the ISR may lack committed records. It joins the ISR once it has caught up.
+term-behind-meaning = This follower lacks records that the leader has. If it lags for longer than replica.lag.time.max.ms, it leaves the ISR.
+term-awaited-meaning = This replica is still in the ISR, so the high watermark can't advance without it.
+term-old-leader-meaning = The controller has elected another leader, and this broker doesn't know yet. What it still accepts will be truncated.
+term-no-leader-meaning = Without a working leader, nobody can write to the partition. The controller elects a new one once it notices, if a replica qualifies.
+term-election-meaning = The controller elects leaders, usually from the ISR, and keeps track of each change of the ISR.
+term-eligible-meaning = This replica has left the ISR, but has every committed record, so it can still be elected (ELR).
+term-quorum-meaning = One controller is active, and only while it reaches a majority. Without it, no leader or ISR can change.
+term-move-meaning = To move a partition, Kafka first copies it to the new replicas, and then removes the old ones.
+term-led-meaning = How many partitions have their leader here. Each of them needs an election if its leader fails.
+term-minimum-meaning = With fewer replicas in the ISR than min.insync.replicas, the leader refuses writes with acks=all.
+term-acks-meaning = When the leader acknowledges a record: with acks=all, once the whole ISR has it; with acks=1, at once; with acks=0, never.
+term-waiting-meaning = The time from sending a record to its response. Until then, the producer doesn't know whether it was stored.
+term-failed-meaning = A write got an error or timed out. Its record can be in the log all the same.
+term-keys-meaning = Records with the same key go to the same partition, and only there is their order kept.
+term-one-copy-meaning = Only this broker has these records. They are lost if another one becomes leader first.
+term-lost-meaning = The producer took these records for stored, but the leader doesn't have them, so they are lost.
+term-unflushed-meaning = These records are gone from this broker's log. Kafka doesn't wait for the disk, and relies on the other replicas.
+term-diverged-meaning = Two logs have different records at the same offsets. Only those of the leader count.
+term-retry-meaning = A retry can store a record twice, or after a later one. An idempotent producer numbers its records to prevent both.
+term-retention-meaning = Retention deletes the oldest records, whether or not anybody has read them.
+term-transaction-meaning = A transaction ends with a marker in each of its logs. With read_committed, consumers wait for that, and leave out aborted records.
+term-last-stable-meaning = Every transaction below the last stable offset has ended. With read_committed, consumers read no further.
+term-position-meaning = A consumer's position is the next offset that it processes. Only a commit keeps that across a restart.
+term-lag-meaning = The lag is how many records a reader is behind the high watermark.
+term-skipped-meaning = The reader went past these records without processing them.
+term-repeated-meaning = The group went back to an earlier offset, such as its last commit, and processed these records again.
+term-rebalance-meaning = In a rebalance, a group shares out its partitions again, because a member has joined or left.
+term-outage-meaning = For this time, clients tried to write or read, and nothing got through.
+term-harm-meaning = The worst thing that happened in this run. The verdict above the picture says why.
+term-hidden-meaning = The picture has no room for these, but they take part in the run.
+term-run-meaning = One of two runs that are compared, both at the same instant.

@@ -26,6 +26,8 @@ pub struct Spot {
     pub right: f64,
     /// Whether the charts have a name or a tick there.
     pub is_named: bool,
+    /// Whether it stands beside the axis, for faults that begin after that has ended.
+    pub is_later: bool,
 }
 
 /// The time axis: how wide it is in CSS pixels, and the instants at its ends.
@@ -79,8 +81,12 @@ impl Axis {
             let name = names.iter().rfind(|(left, right)| (left - 1.0..=right + 1.0).contains(&x));
             let (left, right) = name.copied().unwrap_or((x, x));
             let (grips, left) = (vec![DragHandle { line: item.line, end }], left.min(x - LEAD));
-            Spot { grips, left, right: right.max(left + WIDTH), is_named: name.is_some() }
+            let right = right.max(left + WIDTH);
+            Spot { grips, left, right, is_named: name.is_some(), is_later: false }
         };
+        if item.time > self.to {
+            return vec![Spot { is_later: true, ..spot(false, self.width + 2.0 * LEAD, &[]) }];
+        }
         let start = spot(false, self.x_of(item.time), names);
         let end = item.end.map(|end| match spot(true, self.x_of(end), names) {
             // The end of a short fault lies beside its start, not on it.
@@ -97,7 +103,7 @@ impl Axis {
         let mut all: Vec<Spot> = items.iter().flat_map(|item| self.alone(item, names)).collect();
         order::sort_by(&mut all, |a, b| a.left.total_cmp(&b.left));
         all.dedup_by(|next, last| {
-            let is_close = next.left < last.left + WIDTH;
+            let is_close = next.left < last.left + WIDTH && next.is_later == last.is_later;
             if is_close {
                 last.grips.append(&mut next.grips);
             }
@@ -141,6 +147,15 @@ mod tests {
         assert_eq!(places, [(96.0, 150.0, true), (156.0, 210.0, true), (236.0, 260.0, false)]);
         let grip = |line, end| DragHandle { line, end };
         assert_eq!(stops(&spots), [grip(5, false), grip(6, false), grip(5, true)]);
+    }
+
+    #[test]
+    fn faults_after_a_stopped_run_share_one_handle_beside_the_axis() {
+        let items = [item(3, 29_500, None), item(4, 50_000, Some(52_000)), item(5, 51_000, None)];
+        let spots = AXIS.place(&items, &[]);
+        let found: Vec<_> = spots.iter().map(|it| (it.lines(), it.is_later)).collect();
+        assert_eq!(found, [(vec![3], false), (vec![4, 5], true)]);
+        assert!(spots[1].left > AXIS.width);
     }
 
     #[test]

@@ -7,6 +7,7 @@ mod nodes;
 pub(crate) use caption::Caption;
 
 use super::charts::size::use_size;
+use super::labels::Labels;
 use crate::browser::dom;
 use crate::msg::{FlowShown, Msg, Node, Overlay};
 use crate::store::{use_ui, use_view};
@@ -58,6 +59,8 @@ pub(crate) fn Flow(props: &FlowProps) -> Html {
         _ => None,
     };
     let scrolled = cluster.map(|it| it.height).filter(|own| Some(*own) > height);
+    // An open menu covers labels.
+    let terms = cluster.filter(|_| props.open.is_none()).map(|it| Rc::clone(&it.terms));
     // The cells change with each frame, and the buttons don't.
     let latest = use_mut_ref(|| view.clone());
     latest.replace(view.clone());
@@ -69,16 +72,17 @@ pub(crate) fn Flow(props: &FlowProps) -> Html {
     html! {
         <section class={classes!("flow", ui.stale.then_some("stale"))} aria-label={x.flow}
             ref={canvas} tabindex={scrolled.map(|_| "0")} data-testid="flow">
-            <div class="drawn" style={scrolled.map(|height| format!("height:{height}px"))}>
+            <Labels terms={terms.unwrap_or_default()}>
+                <div class="drawn" style={scrolled.map(|height| format!("height:{height}px"))}>
+                    if let Some(cluster) = cluster {
+                        { Html::from_html_unchecked(Rc::clone(&cluster.svg).into()) }
+                    }
+                </div>
                 if let Some(cluster) = cluster {
-                    { Html::from_html_unchecked(Rc::clone(&cluster.svg).into()) }
+                    <Nodes targets={Rc::clone(&cluster.targets)} open={props.open}
+                        is_editable={props.is_editable} {pick} />
                 }
-            </div>
-            if let Some(cluster) = cluster {
-                <Nodes targets={Rc::clone(&cluster.targets)} open={props.open}
-                    is_editable={props.is_editable} {pick} />
-                <div>{ super::term::over(&cluster.terms) }</div>
-            }
+            </Labels>
         </section>
     }
 }

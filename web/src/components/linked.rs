@@ -25,7 +25,7 @@ enum Link<'a> {
 
 impl<'a> Linker<'a> {
     pub(crate) fn new(ui: &'a Ui, id: &'a str, settings: &'a [String]) -> Linker<'a> {
-        Linker { ui, id, settings, terms: Term::ALL.into(), buttons: 0 }
+        Linker { ui, id, settings, terms: Term::SPELLED.into(), buttons: 0 }
     }
 
     /// Code stands between backticks, as in [`super::prose`].

@@ -2,6 +2,7 @@
 
 use super::charts::size::use_size;
 use super::icon::icon;
+use super::labels::Labels;
 use super::options;
 use super::tree::TreeMenu;
 use crate::browser::dom;
@@ -48,7 +49,11 @@ fn panel(ui: &Ui, stage: &view::Stage, x: &'static Texts) -> Html {
                 </thead>
                 <tbody>{ for stage.lanes.iter().map(|lane| row(ui, lane, x)) }</tbody>
             </table>
-            <div class="cells">{ Html::from_html_unchecked(Rc::clone(&stage.svg).into()) }</div>
+            <div class="cells">
+                <Labels terms={Rc::clone(&stage.terms)}>
+                    { Html::from_html_unchecked(Rc::clone(&stage.svg).into()) }
+                </Labels>
+            </div>
         </section>
     }
 }

@@ -1,8 +1,9 @@
 //! One of Kafka's words. Pointing or tapping gives its sentence and a link into the article.
 
 use crate::browser::{dom, single};
+use crate::i18n;
 use crate::msg::Term;
-use crate::store::use_ui;
+use crate::store::{Ui, use_ui};
 use crate::view::Bounds;
 use std::sync::atomic::{AtomicU32, Ordering};
 use web_sys::HtmlElement;
@@ -22,7 +23,7 @@ pub(crate) struct ExplainedProps {
 #[component]
 pub(crate) fn Explained(props: &ExplainedProps) -> Html {
     static COUNT: AtomicU32 = AtomicU32::new(0);
-    let (ui, x) = use_ui();
+    let (ui, _) = use_ui();
     let id = *use_state(|| COUNT.fetch_add(1, Ordering::Relaxed));
     let (is_open, tip) = (use_state_eq(|| false), use_node_ref());
     let selector = format!("[data-term='{id}']");
@@ -61,10 +62,7 @@ pub(crate) fn Explained(props: &ExplainedProps) -> Html {
         }
     };
     let keep = |event: PointerEvent| event.stop_propagation();
-    let style = props.place.map(|[left, top, width, height]| {
-        format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px")
-    });
-    let (meaning, anchor) = props.term.meaning(ui.lang);
+    let style = props.place.map(placed);
     html! {
         <span class={classes!("term", props.place.map(|_| "over"))} {style} tabindex="-1"
             data-term={id.to_string()} {onclick} {onfocusout} {onkeydown} onpointerdown={keep}
@@ -73,20 +71,31 @@ pub(crate) fn Explained(props: &ExplainedProps) -> Html {
                 <button class="word" aria-expanded={is_open.to_string()}>{ word }</button>
             }
             if *is_open {
-                <span class="popup meaning" role="note" ref={tip} data-testid="meaning">
-                    { meaning }{ " " }
-                    if !single::is_open() {
-                        <a href={format!("{}#{anchor}", x.article_address)} target="_blank">
-                            { highwater_words::term(ui.lang).read_more }
-                        </a>
-                    }
-                </span>
+                { meaning(&ui, props.term, tip, true) }
             }
         </span>
     }
 }
 
-/// The terms of a picture.
+pub(super) fn placed([left, top, width, height]: Bounds) -> String {
+    format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px")
+}
+
+pub(super) fn meaning(ui: &Ui, term: Term, tip: NodeRef, has_link: bool) -> Html {
+    let ((meaning, anchor), x) = (term.meaning(ui.lang), i18n::texts(ui.lang));
+    html! {
+        <span class="popup meaning" role="note" ref={tip} data-testid="meaning">
+            { meaning }{ " " }
+            if let Some(anchor) = anchor.filter(|_| has_link && !single::is_open()) {
+                <a href={format!("{}#{anchor}", x.article_address)} target="_blank">
+                    { highwater_words::term(ui.lang).read_more }
+                </a>
+            }
+        </span>
+    }
+}
+
+/// The terms of the charts.
 pub(crate) fn over(terms: &[(Term, Bounds)]) -> Html {
     terms.iter().map(|(term, place)| html! { <Explained term={*term} place={*place} /> }).collect()
 }

@@ -191,17 +191,17 @@ fn titled(title: Title<'static>, lanes: Vec<Lane>) -> Vec<Row<'static>> {
     title.into_iter().chain(lanes.into_iter().map(Row::Lane)).collect()
 }
 
-fn offsets_title(frame: &Frame, Plot { subject, total, .. }: &Plot) -> Title<'static> {
-    let words = frame.words;
+fn offsets_title(frame: &Frame, plot: &Plot) -> Title<'static> {
+    let (words, Plot { subject, total, .. }) = (frame.words, plot);
     let unknown = |_| vec![words.known_offsets.to_owned(), words.unknown.to_owned()].into();
     Title {
-        text: words.offsets_title,
+        text: plot.title(),
         headings: subject.headings.clone(),
         remarks: frame.observed.map(unknown).unwrap_or_default(),
         value: (!subject.is_earlier).then(|| Value::Committed(subject.id())),
         plot: None,
         total: total.clone(),
-        term: Some(Term::HighWatermark),
+        term: Some(if plot.has_group() { Term::CommittedOffset } else { Term::HighWatermark }),
     }
 }
 

@@ -37,7 +37,7 @@ pub(super) fn row(frame: &mut Frame, row: &Row, rect: Rect, plots: &[Plot], is_l
             frame.picture.push(Class::OffsetsPlot, Shape::Rect(rect));
             frame.overlay.earlier.extend(own.subject.is_earlier.then_some(rect));
             if is_low {
-                titles::draw_beside(frame, frame.words.offsets_title, &own.subject.headings, rect);
+                titles::draw_beside(frame, own.title(), &own.subject.headings, rect);
             }
             match frame.observed {
                 Some(_) => points::draw(frame, own.subject.partition, rect, is_low),

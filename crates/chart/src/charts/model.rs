@@ -2,6 +2,7 @@
 
 use crate::account::{Account, PartitionAccount, Records};
 use crate::claims::{Fall, Labeler, Members, Statement};
+use crate::falls;
 use crate::frame::Frame;
 use crate::look::Tone;
 use crate::names::Names;
@@ -147,6 +148,18 @@ pub(super) struct Plot<'a> {
     pub extent: (Offset, Offset),
 }
 
+impl Plot<'_> {
+    /// Whether it has a group's committed offset beside the partition's.
+    pub(crate) fn has_group(&self) -> bool {
+        self.lines.iter().any(|line| line.class == Class::GroupOffset)
+    }
+
+    pub(crate) fn title(&self) -> &'static str {
+        let words = self.subject.names.words;
+        if self.has_group() { words.offsets_title_both } else { words.offsets_title }
+    }
+}
+
 pub(super) type Piece<'a> = (SeriesKey, &'a Series, Interval);
 
 pub(super) struct Line<'a> {
@@ -155,17 +168,24 @@ pub(super) struct Line<'a> {
     pub note: String,
     /// Ascending and apart.
     pub pieces: Vec<Piece<'a>>,
+    /// See [`falls::floors`]. A piece begins wherever they change.
+    pub floors: Vec<(Time, Offset)>,
 }
 
-impl Line<'_> {
+impl<'a> Line<'a> {
+    pub(crate) fn new(class: Class, names: Wordings, note: String, pieces: Vec<Piece<'a>>) -> Self {
+        Line { class, names, note, pieces, floors: Vec::new() }
+    }
+
     pub(crate) fn last(&self) -> Offset {
-        self.pieces.last().and_then(|(_, series, span)| series.at(span.1)).unwrap_or(0)
+        self.pieces.last().and_then(|(.., span)| self.at(span.1)).unwrap_or(0)
     }
 
     pub(crate) fn at(&self, time: Time) -> Option<Offset> {
         let begun = self.pieces.partition_point(|(.., span)| span.0 <= time);
         let (_, series, span) = self.pieces[..begun].last()?;
-        series.at(time).filter(|value| time <= span.1 && *value >= 0)
+        let value = series.at(time).filter(|value| time <= span.1 && *value >= 0)?;
+        Some(falls::raised(value, &self.floors, time))
     }
 }
 

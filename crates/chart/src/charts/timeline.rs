@@ -117,12 +117,10 @@ fn reduce(plot: &mut Plot, parts: Parts) {
 /// A producer's count shares the scale of offsets only if it alone writes one partition.
 fn acknowledged<'a>(subject: &Subject<'a>) -> Option<Line<'a>> {
     let [producer] = &subject.names.history.producers[..] else { return None };
-    subject.headings.is_empty().then(|| Line {
-        class: Class::HighWatermark,
-        names: subject.names.words.acknowledged.into(),
-        note: String::new(),
-        pieces: vec![(SeriesKey::Acknowledged, &producer.acknowledged, subject.window)],
-    })
+    let pieces = vec![(SeriesKey::Acknowledged, &producer.acknowledged, subject.window)];
+    let names = subject.names.words.acknowledged.into();
+    let line = Line::new(Class::HighWatermark, names, String::new(), pieces);
+    subject.headings.is_empty().then_some(line)
 }
 
 /// The log that is shortest over the run, if there are several. Of equal ones it is the last.
@@ -132,10 +130,7 @@ fn slowest_follower<'a>(subject: &Subject<'a>) -> Option<Line<'a>> {
         let ends = lines::samples(subject.window).filter_map(|it| replica.log_end_offset.at(it));
         ends.sum::<i64>()
     })?;
-    Some(Line {
-        class: Class::LogEnd,
-        names: subject.names.words.broker(&slowest.broker.to_string()).into(),
-        note: String::new(),
-        pieces: vec![lines::log(subject, slowest, subject.window)],
-    })
+    let names = subject.names.words.broker(&slowest.broker.to_string()).into();
+    let pieces = vec![lines::log(subject, slowest, subject.window)];
+    Some(Line::new(Class::LogEnd, names, String::new(), pieces))
 }

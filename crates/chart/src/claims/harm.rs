@@ -179,7 +179,7 @@ fn held_up(waiter: Waiter, holdup: &Holdup, with: &Phrasing) -> Wordings {
             chart.held_client_wordings(&client, &with.broker(*id))
         }
         Holdup::CutLink => chart.held_cut.into(),
-        Holdup::TooFewReplicas => chart.held_minimum_wordings(),
+        Holdup::TooFewReplicas => chart.held_minimum.into(),
         Holdup::Partition(id) => chart.held_nodes(&names.partition(*id)).into(),
         Holdup::NoController => flow.no_active.into(),
         Holdup::NoCoordinator => chart.no_coordinator.into(),

@@ -13,8 +13,6 @@ pub enum OfLog {
     /// `None` for nobody. The flag tells whether it is the preferred one.
     Leader(Option<(NodeId, bool)>),
     Isr(Members),
-    /// The same for a span too short for its label.
-    BriefIsr(Members),
     InSync {
         size: usize,
         replicas: usize,
@@ -108,9 +106,6 @@ impl OfLog {
                 vec![chart.not_preferred(&with.broker(id)), with.broker(id), id.to_string()].into()
             }
             Isr(ref members) => members.wordings(with),
-            BriefIsr(ref members) => {
-                members.wordings(with).reworded(&|text| chart.health_for(text, &with.length()))
-            }
             InSync { size, replicas, minimum } => {
                 let share = chart.isr_value(&count(size), &count(replicas));
                 let long = minimum.map(|it| listed(chart, &share, chart.minimum(&count(it))));
@@ -186,6 +181,6 @@ impl Members {
         let listed = troubles.iter().filter(|_| size > 0).map(|it| format!("{list} {it}"));
         let alone = troubles.iter().filter(|_| !self.has_leader).cloned();
         let all: Wordings = listed.chain(alone).collect();
-        if size > 0 { all.or(list) } else { all.or(chart.desc_none) }
+        if size > 0 { all.or(list) } else { all.or(chart.isr_empty).or(list) }
     }
 }

@@ -107,7 +107,7 @@ impl OfPartitions {
             }
             // A lane's title says what it counts.
             Self::Led(_, led) if with.span.0 < with.span.1 => count(led).into(),
-            Self::Led(_, led) => flow.leads(&count(led)).into(),
+            Self::Led(_, led) => flow.leads_wordings(&count(led)),
             Self::Cell { standing, alike, outside, all, .. } => {
                 cell(standing, [alike, outside, all, ids.len()], with)
             }
@@ -183,7 +183,7 @@ fn cell(standing: Standing, counts: [usize; 4], with: &Phrasing) -> Wordings {
     let short = counted(&some).or(briefly).or(format!("×{some}"));
     match standing {
         Standing::Leader | Standing::LeaderAway if alike < all => {
-            flow.leads_and_follows_wordings(&some, &others, &every)
+            flow.leads_and_follows_wordings(&some, &others)
         }
         _ if alike < all => counted(&with.chart.isr_value(&some, &every)).or(short),
         // The word alone would speak for all of the column.

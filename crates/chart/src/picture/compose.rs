@@ -7,7 +7,9 @@ use super::layout::{Layout, Needs};
 use super::rendered::{Node, RenderedCluster};
 use super::{ClusterPicture, Motion};
 use crate::options::Options;
+use crate::shapes::Rect;
 use crate::svg::{Escaped, Num};
+use crate::terms::Term;
 use highwater_protocol::Time;
 use highwater_sim::Run;
 
@@ -196,10 +198,15 @@ fn pixels((width, height): (u32, u32)) -> (f64, f64) {
     (width.max(Options::WIDTH_MIN).into(), height.into())
 }
 
-fn scene(drawing: Drawing, layout: &Layout, time: Time) -> RenderedCluster {
+fn scene(mut drawing: Drawing, layout: &Layout, time: Time) -> RenderedCluster {
     let mut body = drawing.sketch.markup();
     for token in &drawing.tokens {
         let (x, y) = token.place(time);
+        let place = Rect::from_edges(x - 12.0, y - 10.0, x + 12.0, y + 10.0);
+        drawing
+            .scene
+            .terms
+            .extend(token.markup.contains("<text").then_some((Term::Message, place)));
         body += &format!(
             "<g class=\"f-trip\" transform=\"translate({} {})\">{}</g>\n",
             Num(x),

@@ -23,7 +23,6 @@ use super::rendered::{Node, RenderedCluster, Target};
 use super::sketch::{Layer, Sketch, rounded};
 use crate::shapes::Rect;
 use crate::svg::Escaped;
-use crate::terms::Term;
 use crate::words::listed;
 use highwater_protocol::Offset;
 use highwater_words::count;
@@ -58,8 +57,6 @@ pub(super) struct Canvas<'a> {
     remarks: Vec<Note>,
     /// The notes below cells.
     grounds: Vec<Rect>,
-    /// Where the last note was written.
-    last_note: Rect,
     /// How many cells a log's tip gets, if the reader has chosen that.
     pub tip_cells: Option<Offset>,
 }
@@ -79,7 +76,6 @@ impl<'a> Canvas<'a> {
             clients,
             remarks,
             grounds: Vec::new(),
-            last_note: Rect::default(),
             tip_cells: None,
         }
     }
@@ -109,11 +105,6 @@ impl<'a> Canvas<'a> {
 
     pub(crate) fn keep_claims(&mut self, instant: &Instant) {
         self.drawing.scene.claims.append(&mut instant.labeler.take_claims());
-    }
-
-    /// Lets a page explain the note that was written last.
-    fn explain(&mut self, term: Term) {
-        self.drawing.scene.terms.push((term, self.last_note));
     }
 
     fn add(&mut self, layer: Layer, element: String) {

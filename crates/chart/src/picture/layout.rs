@@ -41,11 +41,13 @@ struct Step {
     is_tight: bool,
     /// How often the grid's rows are merged, or how many replicas are left out.
     merges: usize,
+    /// In how many blocks side by side the grid's rows stand.
+    blocks: usize,
 }
 
 /// From the roomiest to the tightest.
 fn steps(needs: &Needs, width: f64) -> Vec<Step> {
-    let step = |row, cards, is_tight| Step { row, cards, is_tight, merges: 0 };
+    let step = |row, cards, is_tight| Step { row, cards, is_tight, merges: 0, blocks: 1 };
     if let Some(grid) = needs.grid {
         let styles = [
             (ROW, Style::Buttons),
@@ -53,7 +55,12 @@ fn steps(needs: &Needs, width: f64) -> Vec<Step> {
             (ROW_LEAST, Style::Buttons),
             (ROW_LEAST, Style::None),
         ];
-        let each = |merges| styles.map(|(row, cards)| Step { merges, ..step(row, cards, false) });
+        let most = grid::blocks_max(needs, grid, width);
+        let each = |merges| {
+            (1..=most).flat_map(move |blocks| {
+                styles.map(|(row, cards)| Step { merges, blocks, ..step(row, cards, false) })
+            })
+        };
         // The last merging joins brokers with different fates. Scrolling is better than that.
         let mergings = (grid.rows.len() - usize::from(needs.can_scroll)).max(1);
         return (0..mergings).flat_map(each).collect();

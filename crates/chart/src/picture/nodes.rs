@@ -3,6 +3,7 @@
 use super::ClusterPicture;
 use super::content::Instant;
 use super::rendered::{Node, Party};
+use crate::terms::Term;
 use highwater_sim::schedule::Endpoint;
 use highwater_sim::{Process, Run};
 
@@ -44,6 +45,22 @@ impl ClusterPicture {
                 self.words().the_controller.to_owned()
             }
             node => self.name_of(run, node),
+        }
+    }
+}
+
+impl Node {
+    /// What explains its name.
+    pub(super) fn term(self) -> Term {
+        match self {
+            Node::Controller(_) => Term::Controller,
+            Node::Rack(_) => Term::Rack,
+            Node::Producer(_) => Term::Producer,
+            Node::Consumer(_) => Term::Consumer,
+            Node::Group(_) => Term::Group,
+            Node::Partition(_) => Term::Partition,
+            Node::Program => Term::Program,
+            _ => Term::Broker,
         }
     }
 }

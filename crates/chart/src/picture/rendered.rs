@@ -76,6 +76,7 @@ pub struct RenderedCluster {
     /// For each cell or stack of each log: its right edge as a share of the log's target, and its
     /// last offset.
     pub cells: Vec<(NodeId, Vec<(f64, Offset)>)>,
+    /// What explains each label, and where that is. A later one lies over an earlier one.
     pub terms: Vec<(Term, Rect)>,
     /// Those of its labels and tooltips.
     pub claims: Vec<Claim>,

@@ -4,6 +4,7 @@ use crate::look::text::text_width;
 use crate::look::{SMALL, Tone};
 use crate::shapes::{Anchor, Rect};
 use crate::svg::{Escaped, Num};
+use crate::terms::Term;
 use highwater_protocol::order;
 
 /// The lowest first. Within a layer, nothing may depend on the order.
@@ -41,11 +42,17 @@ pub(crate) struct Pen<'a> {
     pub size: f64,
     pub bold: bool,
     pub anchor: Anchor,
+    /// What explains the text.
+    pub term: Option<Term>,
 }
 
 impl<'a> Pen<'a> {
     pub(crate) fn new(class: &'a str) -> Pen<'a> {
-        Pen { class, size: SMALL, bold: false, anchor: Anchor::Start }
+        Pen { class, size: SMALL, bold: false, anchor: Anchor::Start, term: None }
+    }
+
+    pub(crate) fn about(self, term: Term) -> Pen<'a> {
+        Pen { term: Some(term), ..self }
     }
 
     pub(crate) fn bold(self, size: f64) -> Pen<'a> {

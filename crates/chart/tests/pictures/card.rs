@@ -51,6 +51,16 @@ fn a_card_has_its_words_as_plain_text_and_its_origin() {
 }
 
 #[test]
+fn a_title_is_whole_as_far_as_the_card_has_room() {
+    let title =
+        "The consumer's database is slow for a minute, and it stays in its group all the while";
+    let run = run(&format!("# {title}\n{LOSS}"));
+    let texts = CardTexts::new(run.diagnosed(), PartitionId(0), Lang::En);
+    let svg = Card { texts, ..card(&run, Vec::new()) }.poster().still(Time::ZERO);
+    assert!(svg.contains(&format!(">{title}</text>")));
+}
+
+#[test]
 fn the_longest_notes_stay_whole_and_on_the_card() {
     let run = run(LOSS);
     for text in ["W".repeat(200), "字".repeat(200), "あ".repeat(200), "word ".repeat(40)] {

@@ -91,17 +91,61 @@ impl<'a> Case<'a> {
         self.value(&self.own.high_watermark)
     }
 
+    /// The same, or an earlier one as far as every leader since has had its records, in the
+    /// releases that keep a lower one from clients.
+    fn told_mark(self) -> Offset {
+        let (own, mut told) = (self.own, self.last_mark());
+        if !self.run.schedule().features.latest_offset_waits_for_epoch_start {
+            return told;
+        }
+        let cuts = own.replicas.iter().flat_map(|it| &it.truncations).map(|it| it.0);
+        let turns = own.changes.iter().map(|it| it.0).chain(cuts).chain(own.high_watermark.falls());
+        let mut limit = Offset::MAX;
+        for turn in
+            BTreeSet::from_iter(turns.filter(|it| it.0 > 0 && *it <= self.time)).iter().rev()
+        {
+            let states =
+                Vec::from_iter(own.changes_until(*turn).iter().map(|it| &it.2.registration));
+            let Some(last) = states.iter().rposition(|it| it.leader.is_some()) else { break };
+            let leader = states[last].leader.unwrap();
+            let before = states[..last].iter().rposition(|it| it.leader != Some(leader));
+            let is_unclean =
+                before.is_some_and(|it| states[it + 1].is_elected_uncleanly(states[it]));
+            let count = own.high_watermark.count_until(Time(turn.0 - 1));
+            let Some((set, mark)) = count.checked_sub(1).map(|it| own.high_watermark.get(it))
+            else {
+                break;
+            };
+            if is_unclean && !self.at(set).isr().contains(&leader) {
+                break;
+            }
+            limit = limit.min(self.at(*turn).end(leader));
+            told = told.max(mark.min(limit));
+        }
+        told
+    }
+
+    /// The last stable offset. While all of a fall of the high watermark is hidden, so is its own.
+    fn stable(self) -> Option<Offset> {
+        let own = self.run.history().last_stable(self.id())?;
+        let falls = self.own.high_watermark.falls().filter(|it| *it <= self.time);
+        let before = falls.map(|it| self.at(Time(it.0 - 1)));
+        let hidden =
+            before.filter(|it| (self.last_mark() + 1..=self.told_mark()).contains(&it.told_mark()));
+        Some(hidden.map(|it| it.value(own)).fold(self.value(own), Offset::max))
+    }
+
     /// No more is committed than a leader holds that hasn't set a high watermark of its own yet.
     fn mark(self) -> Offset {
         let set = self.own.high_watermark.iter().take_while(|it| it.0 <= self.time).last();
-        let (Some((set, _)), Some(leader)) = (set, self.leader()) else { return self.last_mark() };
+        let (Some((set, _)), Some(leader)) = (set, self.leader()) else { return self.told_mark() };
         let changes = self.own.changes_until(self.time).iter().rev();
         let elected = changes.take_while(|it| it.2.registration.leader == Some(leader)).last();
         let elected = elected.unwrap().0;
         let states = self.run.history().broker(leader).unwrap().states.iter().map(|it| it.0);
         let mut times = states.filter(|it| (elected..=self.time).contains(it)).chain([elected]);
         let is_new = elected > set && times.all(|it| self.at(it).process(leader) != Process::Down);
-        self.last_mark().min(if is_new { self.end(leader) } else { Offset::MAX })
+        self.told_mark().min(if is_new { self.end(leader) } else { Offset::MAX })
     }
 
     fn end(self, id: NodeId) -> Offset {

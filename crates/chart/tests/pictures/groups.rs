@@ -82,13 +82,15 @@ fn the_partition_in_which_a_group_repeated_records_is_the_worst() {
 #[test]
 fn committed_records_and_committed_offsets_have_different_names() {
     let example = of_scenario("offset-goes-back");
-    for (language, records, offset) in [
-        (Lang::En, "high watermark", "group's commit"),
-        (Lang::ZhHans, "高水位", "组的提交"),
-        (Lang::ZhHant, "高水位", "群組的提交"),
+    for (language, title, [records, remark], offset) in [
+        (Lang::En, "Committed offsets", ["the partition's", "(high watermark)"], "group "),
+        (Lang::ZhHans, "两种已提交偏移量", ["分区的", "（高水位）"], "组 "),
+        (Lang::ZhHant, "兩種已提交 offset", ["partition 的", "（高水位）"], "群組 "),
     ] {
         let picture = example.draw(&Options { language, ..options(&example) });
-        assert!(labels(&picture, Class::EndNameStrong)[0].contains(records));
+        assert!(labels(&picture, Class::Heading).contains(&title));
+        assert_eq!(labels(&picture, Class::EndNameStrong), [records]);
+        assert!(labels(&picture, Class::RowName).contains(&remark));
         assert!(labels(&picture, Class::GroupEndName).iter().any(|it| it.starts_with(offset)));
     }
 }

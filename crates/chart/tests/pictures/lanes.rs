@@ -35,7 +35,7 @@ fn lanes_say_what_brokers_and_clients_are() {
         ("pull", "cut 2↔3 | cut 1↔3 | heal 1,2↔3"),
         ("pull", "broker 2 | in sync | cut, in the ISR | out of the ISR | in sync"),
         ("pull", "ISR | [1,2,3] | [1,3] | [3] below the minimum of 2 | [1,2,3]"),
-        ("zones", "controller | 101 is active | none | 103 is active"),
+        ("zones", "controller | 101 is active | 103 is active"),
         ("zones", "4 and 5 | in sync"),
         ("cluster", "clicks 0,1,3,4 | writes | no writes for up to 32.9 s | writes"),
         ("group", "consumer a | a is down, still has it | rebalance → consumer b"),
@@ -63,7 +63,7 @@ fn lines_are_named_in_their_order_and_only_if_they_differ() {
     };
     assert_eq!(names("zones"), ["committed"]);
     assert_eq!(names("figure"), ["written", "committed", "read by audit"]);
-    assert_eq!(names("group"), ["high watermark", "position", "group's commit"]);
+    assert_eq!(names("group"), ["the partition's", "position", "group app's"]);
     assert_eq!(names("transactions"), ["high watermark", "last stable"]);
 }
 
@@ -94,7 +94,7 @@ fn changes_that_are_too_dense_become_one_band() {
          producer tx transactional.id=tx rate=1/s\n{pauses}run 20m"
     );
     let rows = rows(&Fitted::new(&script).draw(SIZES[0], None).0).join("\n");
-    for text in ["many changes | in sync", "often too few", "short transactions"] {
+    for text in ["many changes | in sync", "often too small", "short transactions"] {
         assert!(rows.contains(text), "{text} in {rows}");
     }
 }
@@ -104,4 +104,25 @@ fn a_failed_disk_is_no_truncation() {
     let script = highwater_scenario::presets::find("log-dir-failure").unwrap().script();
     let rows = rows(&Fitted::new(script).draw(SIZES[0], None).0).concat();
     assert!(!rows.contains("truncated"), "{rows}");
+}
+
+#[test]
+fn a_lane_has_words_that_a_newcomer_knows_or_none() {
+    let mut fitted = Fitted::preset("rolling-restart");
+    for size in SIZES.into_iter().chain([(1_392, 620)]) {
+        let (picture, _) = fitted.draw(size, None);
+        for (.., text) in texts(&picture) {
+            let is_riddle = ["!", "×", "none"].contains(&text) || text.ends_with("too few");
+            assert!(!is_riddle && !text.starts_with("none,"), "{text} in {size:?}");
+        }
+    }
+}
+
+#[test]
+fn a_label_of_the_isr_stands_only_over_its_own_time() {
+    let script = "topic t replicas=[1,2,3]\nproducer p rate=2/s\nat 40s restart broker 3\nrun 10m";
+    let (picture, _) = Fitted::new(script).draw(SIZES[0], None);
+    let all = Vec::from_iter(texts(&picture).filter(|it| it.2.starts_with("[1,2]")));
+    let [(_, place, text)] = all[..] else { panic!("{all:?}") };
+    assert!(place.x > picture.axis.x1 && text.starts_with("[1,2] at 40"), "{text}");
 }

@@ -91,7 +91,8 @@ pub(crate) fn flaws_of(run: &Ran) -> Vec<String> {
         let picture = on_arrival(run, size, language, &mut cache);
         let (mut flaws, words) = (flaws_of_texts(&picture), highwater_words::chart(language));
         let titles = said(&picture, &[Class::Heading, Class::SideTitle]).join(" ");
-        if !titles.contains(words.isr_title) || !titles.contains(words.offsets_title) {
+        let offsets = [words.offsets_title, words.offsets_title_both];
+        if !titles.contains(words.isr_title) || !offsets.iter().any(|it| titles.contains(it)) {
             flaws.push(format!("the titles are {titles:?}"));
         }
         if picture.height != f64::from(size.1) {

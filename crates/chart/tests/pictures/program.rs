@@ -133,7 +133,7 @@ fn a_program_is_drawn_with_its_losses_and_commits() {
     assert_has(&cluster, &["program app: 27 acknowledged, 7 lost", "Records lost so far: 7."]);
     assert_has(&cluster, &["log end 27, 7 lost", "link-program-app-broker-2"]);
     let labels = texts(&charts).map(|(.., text)| text).collect::<Vec<_>>().join("\n");
-    assert_has(&labels, &["7 lost", "offset of <a|b>"]);
+    assert_has(&labels, &["7 lost", "group <a|b>'s"]);
     assert_has(&charts.description, &["27 acknowledged", "offset of <a|b>: 12"]);
 
     for (language, width) in LANGUAGES.into_iter().zip([358, 655, 300]) {

@@ -1,6 +1,7 @@
 //! The picture of the whole cluster agrees with the history.
 
 use crate::Ran;
+use crate::examples::labels;
 use crate::flow::values;
 use crate::run;
 use highwater_chart::Focus;
@@ -78,5 +79,43 @@ fn two_thousand_partitions_fold_and_hide_no_trouble() {
         end.contains("broker 2: down, leads 0")
             && end.contains("f-grey")
             && !end.contains("f-troubled")
+    );
+}
+
+#[test]
+fn twelve_brokers_keep_their_names_on_a_laptop() {
+    for faults in ["at 2s crash broker 4", "at 2s roll brokers 1..12 wait=1s"] {
+        let run = run(&format!(
+            "brokers 1..12\ntopic orders partitions=600 replication.factor=3\n\
+            producer web acks=1 rate=20/s\n{faults}\nrun 12s"
+        ));
+        let flow = whole(&run).with_controls(true);
+        for height in [250, 305] {
+            let scene = flow.render(&run, Time(5_000_000), (918, height), &Motion::Paused, false);
+            let all = labels(&scene.svg);
+            assert!((1..=12).all(|id| {
+                let name = format!("Broker {id}");
+                all.iter().any(|it| it.0.trim_end_matches(" ×") == name)
+                    && scene.targets.iter().any(|it| it.mark == format!("more-{id}"))
+            }));
+            assert_eq!(scene.height, height);
+            assert!(
+                all.iter()
+                    .enumerate()
+                    .all(|(i, one)| all[..i].iter().all(|it| !it.1.overlaps(&one.1)))
+            );
+        }
+    }
+}
+
+#[test]
+fn a_wide_window_widens_the_columns() {
+    let run = run(highwater_scenario::presets::find("rolling-restart").unwrap().script());
+    let flow = whole(&run).with_controls(true);
+    let scene = flow.render(&run, Time(15_000_000), (1_392, 299), &Motion::Paused, false);
+    let columns = scene.targets.iter().filter(|it| it.mark.starts_with("partition-"));
+    assert!(columns.map(|it| it.rect.width).sum::<f64>() > 900.0);
+    assert!(
+        scene.svg.contains(">leads 3 partitions<") && scene.svg.contains(">leads 1 partition<")
     );
 }

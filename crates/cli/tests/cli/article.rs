@@ -263,7 +263,7 @@ fn each_term_leads_to_a_section_of_the_article() {
     {
         let text = fs::read_to_string(root().join("docs/learn").join(file)).expect("it is text");
         let anchors = crate::documents::anchors(&text);
-        for (_, anchor) in highwater_chart::Term::ALL.map(|term| term.meaning(lang)) {
+        for anchor in highwater_chart::Term::ALL.iter().filter_map(|term| term.meaning(lang).1) {
             assert!(anchors.iter().any(|it| it == anchor), "{file} has no #{anchor}");
         }
     }

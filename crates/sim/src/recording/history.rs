@@ -154,6 +154,8 @@ pub struct PartitionHistory {
     pub min_insync_replicas: Series,
     /// High watermark of the partition: that of its leader, as the leader moves it.
     pub high_watermark: Series,
+    /// Whether a new leader tells clients no latest offset until it has caught up (R9.5).
+    pub hides_lower_mark: bool,
     /// By broker id, ascending: every broker that ever was a replica.
     pub replicas: Vec<ReplicaHistory>,
 }

@@ -183,6 +183,11 @@ impl Series {
         first_of(self.part_of(i, &indices), is_above)
     }
 
+    /// The times of the points that are lower than the one before.
+    pub fn falls(&self) -> impl Iterator<Item = Time> + '_ {
+        self.falls.iter().map(|index| self.get(*index as usize).0)
+    }
+
     pub(crate) fn has_fallen(&self) -> bool {
         !self.falls.is_empty()
     }

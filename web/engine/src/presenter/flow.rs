@@ -3,9 +3,9 @@
 use super::Snapshot;
 use crate::engine::{Contrasted, Flowing};
 use crate::state::State;
-use crate::view::{Caption, Cluster, Target, View, bounds};
+use crate::view::{Bounds, Caption, Cluster, Target, View, bounds};
 use highwater_chart::Focus;
-use highwater_chart::{Motion, Severity};
+use highwater_chart::{Motion, RenderedCluster, Severity, Term};
 use std::rc::Rc;
 
 /// A narrower picture shows only the later of two runs.
@@ -21,6 +21,10 @@ fn target(own: highwater_chart::Target) -> Target {
         state: (!own.state.is_empty()).then(|| own.state.into()),
         parts: own.parts.into_iter().map(target).collect(),
     }
+}
+
+pub(super) fn terms(scene: &RenderedCluster) -> Rc<[(Term, Bounds)]> {
+    scene.terms.iter().map(|(term, rect)| (*term, bounds(*rect))).collect()
 }
 
 impl Snapshot<'_> {
@@ -70,12 +74,13 @@ impl Snapshot<'_> {
             }
             None => flow.render(run, time, size, motion, is_still),
         };
+        let terms = terms(&scene);
         let targets = scene.targets.into_iter().map(target).collect();
         View::Flow(Cluster {
             svg: scene.svg.into(),
             targets,
             cells: scene.cells,
-            terms: scene.terms.into_iter().map(|(term, rect)| (term, bounds(rect))).collect(),
+            terms,
             height: scene.height,
         })
     }

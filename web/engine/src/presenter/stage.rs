@@ -35,6 +35,7 @@ impl Snapshot<'_> {
         let logs = self.done.logs(partition, self.lang).filter(|_| width > 0);
         let logs =
             logs.map(|it| it.flow.render_logs(run, (view.time, motion), width, zoom == Zoom::Tail));
+        let logs = logs.unwrap_or_default();
         View::Stage(Stage {
             time: view.time,
             partition: self.done.roster.partition(partition).to_owned(),
@@ -42,7 +43,8 @@ impl Snapshot<'_> {
             leader_epoch: registration.map_or(-1, |r| r.leader_epoch),
             isr: isr.collect::<Vec<_>>().join(","),
             high_watermark: committed.unwrap_or(0),
-            svg: logs.map(|it| it.svg).unwrap_or_default().into(),
+            terms: super::flow::terms(&logs),
+            svg: logs.svg.into(),
             zoom,
             lanes,
         })

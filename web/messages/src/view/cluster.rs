@@ -13,7 +13,7 @@ pub struct Cluster {
     pub targets: Rc<[Target]>,
     /// For each log, the right edge of each cell from 0 to 1, and its offset.
     pub cells: Vec<(NodeId, Vec<(f64, Offset)>)>,
-    pub terms: Vec<(Term, Bounds)>,
+    pub terms: Rc<[(Term, Bounds)]>,
     /// It can be more than was asked for.
     pub height: u32,
 }

@@ -1,6 +1,7 @@
 //! The view "Logs": the cells of the cluster's picture, and a table with a row for each broker.
 
-use super::Entry;
+use super::{Bounds, Entry};
+use crate::msg::Term;
 use highwater_protocol::{NodeId, Offset, Time};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -16,6 +17,7 @@ pub struct Stage {
     pub isr: String,
     pub high_watermark: Offset,
     pub svg: Rc<str>,
+    pub terms: Rc<[(Term, Bounds)]>,
     pub zoom: Zoom,
     /// Those without a replica are last.
     pub lanes: Vec<Lane>,

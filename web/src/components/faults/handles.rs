@@ -48,7 +48,10 @@ impl Track {
         let (x, link, grip) = (i18n::texts(ctx.props().ui.lang), ctx.link(), spot.grips[0]);
         let (words, time) = (&self.fault(grip.line)?.words, self.time_of(grip)?);
         let style = format!("{};width:{}px", axis.left(spot.left), Num(spot.right - spot.left));
-        let class = classes!("fault", (!spot.is_named).then_some("unnamed"));
+        let later = spot.is_later.then(|| x.faults_later(&spot.grips.len().to_string()));
+        let look =
+            if spot.is_later { Some("later") } else { (!spot.is_named).then_some("unnamed") };
+        let class = classes!("fault", look);
         let (tabindex, onkeydown) = (tabindex(tab, grip), keys(ctx, grip));
         let onclick = link.callback(move |_| Event::Click(grip));
         let onfocusin = link.callback(move |_| Event::Focus(grip));
@@ -57,7 +60,7 @@ impl Track {
             return Some(html! {
                 <button key={name(grip)} {class} {style} {tabindex} aria-haspopup="menu"
                     aria-label={words.clone()} title={words} data-grip={name(grip)} {onclick}
-                    {onkeydown} {onfocusin} />
+                    {onkeydown} {onfocusin}>{ later }</button>
             });
         }
         let when = x.fault_when(&short_instant(time));
@@ -81,6 +84,7 @@ impl Track {
                 onpointermove={link.callback(Event::Drag)}
                 onpointerup={link.callback(|_| Event::Drop(true))}
                 onpointercancel={link.callback(|_| Event::Drop(false))}>
+                { later }
                 <span class="said" aria-hidden="true">{ said }</span>
             </span>
         })

@@ -3,6 +3,7 @@
 use super::readers;
 use crate::charts::model::{Line, Piece, Plot, Subject, cut, latest};
 use crate::claims::{OfLog, OfReplica};
+use crate::falls;
 use crate::frame::Frame;
 use crate::program::commits;
 use crate::pyramid::SeriesKey;
@@ -34,7 +35,7 @@ pub(super) fn plot<'a>(frame: &mut Frame, subject: Subject<'a>) -> Plot<'a> {
     }
     let subject = &plot.subject;
     let (committed, written, mut others) =
-        (committed(frame, subject), written(subject), of_readers(subject));
+        (committed(frame, subject), written(subject), of_readers(frame, subject));
     let mut extent = |pieces: &[Piece]| {
         let each = pieces.iter().filter_map(|piece| frame.extent(subject, *piece));
         each.reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))
@@ -72,6 +73,9 @@ pub(super) fn plot<'a>(frame: &mut Frame, subject: Subject<'a>) -> Plot<'a> {
             || apart.filter(|by| *by > high.abs_diff(low) / 70).count() > 2
     });
     plot.lines = [committed].into_iter().chain(others).take(LINES_MAX).collect();
+    if plot.has_group() && frame.parts.is_none() {
+        plot.lines[0].names = frame.words.line_of_partition.into();
+    }
     plot.extent = (low, high);
     plot
 }
@@ -92,16 +96,22 @@ pub(in crate::charts) fn log<'a>(
 fn committed<'a>(frame: &Frame, subject: &Subject<'a>) -> Line<'a> {
     let words = frame.words;
     let is_ambiguous = frame.names.has_groups() || !frame.names.history.last_stable.is_empty();
-    Line {
-        class: Class::HighWatermark,
-        names: if is_ambiguous { words.high_watermark } else { words.committed_short }.into(),
-        note: words.high_watermark.to_owned(),
-        pieces: vec![(
-            SeriesKey::HighWatermark(subject.id()),
-            &subject.partition.high_watermark,
-            subject.window,
-        )],
+    let names = if is_ambiguous { words.high_watermark } else { words.committed_short }.into();
+    let (key, marks) = (SeriesKey::HighWatermark(subject.id()), &subject.partition.high_watermark);
+    let (note, pieces) = (words.high_watermark.to_owned(), vec![(key, marks, subject.window)]);
+    as_told(subject, Line::new(Class::HighWatermark, names, note, pieces))
+}
+
+/// A line of one piece, without the dips that no client sees.
+fn as_told<'a>(subject: &Subject, mut line: Line<'a>) -> Line<'a> {
+    let (key, series, (mut from, to)) = line.pieces.remove(0);
+    line.floors = falls::floors(subject.partition, series);
+    for (time, _) in line.floors.iter().filter(|it| subject.window.0 < it.0 && it.0 <= to) {
+        line.pieces.push((key, series, (from, Time(time.0 - 1))));
+        from = *time;
     }
+    line.pieces.push((key, series, (from, to)));
+    line
 }
 
 /// The log end of whoever leads. It breaks while that broker is down.
@@ -132,20 +142,26 @@ pub(in crate::charts) fn written<'a>(subject: &Subject<'a>) -> Line<'a> {
     }
     let words = subject.names.words;
     let note = words.leader_log_end.to_owned();
-    Line { class: Class::LeaderLogEnd, names: words.line_written.into(), note, pieces }
+    Line::new(Class::LeaderLogEnd, words.line_written.into(), note, pieces)
 }
 
 /// How far readers have come, and between which offsets they can read.
-fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
+fn of_readers<'a>(frame: &Frame, subject: &Subject<'a>) -> Vec<Line<'a>> {
     let (names, id, mut lines) = (subject.names, subject.id(), Vec::new());
     let (words, history) = (names.words, names.history);
     let mut add = |class, names: Wordings, note: String, key, series| {
-        lines.push(Line { class, names, note, pieces: vec![(key, series, subject.window)] });
+        let line = Line::new(class, names, note, vec![(key, series, subject.window)]);
+        lines.push(if class == Class::LastStable { as_told(subject, line) } else { line });
     };
     let read_by = |name: &str| {
         vec![words.read_by(name), name.to_owned(), words.line_position.to_owned()].into()
     };
-    let offset_of = |name| vec![words.offset_short(name), words.line_commit.to_owned()].into();
+    // A figure's small chart has no title that would say what the group's is.
+    let offset_of = |name| match frame.parts {
+        None => words.line_of_group_wordings(name),
+        Some(_) if history.groups.len() == 1 => words.line_commit.into(),
+        Some(_) => Wordings::from(words.offset_short(name)).or(words.line_commit),
+    };
     if let Some(series) = history.last_stable(id) {
         let (note, key) = (words.last_stable.to_owned(), SeriesKey::LastStable(id));
         add(Class::LastStable, words.line_stable.into(), note, key, series);
@@ -157,10 +173,7 @@ fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
     let groups = readers::of(history, subject.account, id);
     for (rank, (index, own)) in groups.iter().copied().enumerate().take(2) {
         let name = names.group(index);
-        let (position, offset) = match groups.len() {
-            1 => (words.line_position.into(), words.line_commit.into()),
-            _ => (read_by(name), offset_of(name)),
-        };
+        let position = if groups.len() == 1 { words.line_position.into() } else { read_by(name) };
         let class = if rank == 0 { Class::GroupPosition } else { Class::OtherGroupPosition };
         add(
             class,
@@ -172,7 +185,7 @@ fn of_readers<'a>(subject: &Subject<'a>) -> Vec<Line<'a>> {
         if rank == 0 && !own.committed.is_empty() {
             add(
                 Class::GroupOffset,
-                offset,
+                offset_of(name),
                 words.group_offset(name),
                 SeriesKey::GroupOffset(index, id),
                 &own.committed,
@@ -263,10 +276,5 @@ fn stray<'a>(
         false => words.log_end(&id).into(),
     };
     let pieces = vec![log(subject, replica, (from, to))];
-    Some(Line {
-        class: Class::LogEnd,
-        names: names.or(words.broker(&id)),
-        note: words.log_end(&id),
-        pieces,
-    })
+    Some(Line::new(Class::LogEnd, names.or(words.broker(&id)), words.log_end(&id), pieces))
 }

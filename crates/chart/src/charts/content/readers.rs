@@ -189,7 +189,7 @@ pub(super) fn transactions(frame: &Frame, most: usize) -> Vec<Row<'static>> {
             let spans = frame.thinned(&cut(frame.window(), states.iter().map(|it| it.0).collect()));
             let bands = spans.into_iter().filter_map(|(span, single)| {
                 if single.is_none() {
-                    return Some(Band::new(span, Class::Track, words.many_transactions_wordings()));
+                    return Some(Band::new(span, Class::Track, words.many_transactions.into()));
                 }
                 let (class, state) = state(span.0)?;
                 Some(Band::new(

@@ -63,7 +63,7 @@ fn state(
     use Class::*;
     match segment.class {
         Mixed => {
-            return Shown::Words(Mixed, frame.words.mixed_wordings(&segment.changes.to_string()));
+            return Shown::Words(Mixed, frame.words.mixed(&segment.changes.to_string()).into());
         }
         // Logs don't say why a process wrote nothing.
         class @ (Paused | PausedInSync | PausedLeader) if frame.observed.is_some() => {

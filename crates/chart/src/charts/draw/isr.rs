@@ -9,12 +9,10 @@ use crate::scale::ValueScale;
 use crate::shapes::{Anchor, Class, Rect, Shape};
 use crate::terms::Term;
 use crate::words::says;
+use highwater_explain::message::figures::short_instant;
 use highwater_sim::ledger::Interval;
 use highwater_words::count;
 use std::cmp::Reverse;
-
-/// In pixels.
-const NEAR: f64 = 30.0;
 
 pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
     let row = Rect { y: rect.bottom() - LANE_TIGHT, height: LANE_TIGHT - 1.0, ..rect };
@@ -47,10 +45,9 @@ pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
 
 fn members(frame: &mut Frame, isr: &Isr, row: Rect) {
     let (mut last_tick, mut last_short) = (f64::MIN, f64::MIN);
-    let smallest = name_smallest(frame, isr, row);
-    let taken = smallest.as_ref().map(|it| it.0).unwrap_or_default();
+    name_smallest(frame, isr, row);
     for (span, index) in frame.thinned(&Vec::from_iter(isr.steps.iter().map(|it| it.0))) {
-        let (mut own, words) = (frame.stretch(row, span, 1.0), frame.words);
+        let (own, words) = (frame.stretch(row, span, 1.0), frame.words);
         let mut within = isr.steps.iter().filter(|it| overlap(it.0, span)).flat_map(|it| &it.1);
         let (class, texts) = match index.map(|index| &isr.steps[index].1) {
             Some(Some(members)) => {
@@ -66,7 +63,7 @@ fn members(frame: &mut Frame, isr: &Isr, row: Rect) {
         if class == Class::BelowMinLabel && own.right() >= last_short + 1.0 {
             frame.noted(Class::BelowMin, Shape::Rect(own), note);
             last_short = own.right();
-        } else if own.x >= last_tick + 2.0 && !(taken.x..taken.right()).contains(&(own.x + 0.5)) {
+        } else if own.x >= last_tick + 2.0 {
             frame.noted(
                 Class::Stem,
                 Shape::Line(vec![(own.x + 0.5, own.y), (own.x + 0.5, own.bottom())]),
@@ -74,22 +71,13 @@ fn members(frame: &mut Frame, isr: &Isr, row: Rect) {
             );
             last_tick = own.x;
         }
-        if own.overlaps(&taken) {
-            let (before, after) = (taken.x - own.x, own.right() - taken.right());
-            (own.x, own.width) =
-                if before > after { (own.x, before) } else { (taken.right(), after) };
-        }
-        let sign = (class == Class::BelowMinLabel && own.width < 30.0).then(|| "×".to_owned());
-        frame.write_on(class, &texts.iter().cloned().chain(sign).collect::<Vec<_>>(), own);
-    }
-    if let Some((place, class, text)) = smallest {
-        frame.text(class, place.x + 3.0, baseline(row), Anchor::Start, text);
+        frame.write_on(class, &texts, own);
     }
 }
 
-/// The smallest ISR is named first. Where its time is too short for that, its label stands beside
-/// it and says how long it lasted. Returns such a label.
-fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<(Rect, Class, String)> {
+/// Where the time of the smallest ISR is too short for its label, the margin says when that was.
+/// Without a margin, the title's row does.
+fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<()> {
     let known = || isr.steps.iter().filter_map(|(span, members)| Some((*span, members.as_ref()?)));
     let rank =
         |(span, own): &(Interval, &Members)| (own.brokers.len(), Reverse(span.1.since(span.0)));
@@ -104,20 +92,18 @@ fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<(Rect, Class
     {
         return None;
     }
-    let texts = isr.subject.claim(span, OfLog::BriefIsr(smallest.clone()));
-    // The label keeps clear of the narrow frames next to this one.
-    let frames = known().filter(|it| it.1.is_short()).map(|it| frame.stretch(row, it.0, 1.0));
-    let near = frames.filter(|it| it.x > own.x - NEAR && it.right() < own.right() + NEAR);
-    let (left, right) =
-        near.fold((own.x, own.right()), |all, it| (all.0.min(it.x), all.1.max(it.right())));
-    let (before, after) = (left - row.x, row.right() - right);
-    let text = fitting(&texts, class, (row.width / 3.0).max(96.0).min(before.max(after) - 8.0))?;
-    let width = class.width_of(text) + 8.0;
-    let x = if after >= width { right + 1.0 } else { left - width };
+    let time = frame.wall_clock(span.0, 1_000_000).unwrap_or_else(|| short_instant(span.0));
+    let texts = usual.reworded(&|text| frame.words.isr_at(text, &time));
+    let room = frame.beside_title;
+    if !frame.is_narrow() {
+        frame.write_in_margin(class, &texts, baseline(row));
+    } else if let Some(text) = fitting(&texts, class, room.width).filter(|_| isr.names.is_empty()) {
+        frame.text(class, room.right(), room.bottom(), Anchor::End, text);
+    }
     if !smallest.is_short() {
         frame.picture.push(Class::Mixed, Shape::Rect(own));
     }
-    Some((Rect { x, width, ..row }, class, text.to_owned()))
+    Some(())
 }
 
 fn label_class(members: &Members) -> Class {
@@ -143,7 +129,7 @@ fn plot(frame: &mut Frame, isr: &Isr, scale: ValueScale) {
         }
     }
     if let Some(minimum) = isr.steps.last().and_then(|it| it.1.as_ref()?.minimum) {
-        let y = (scale.y_of(minimum) + 4.0).max(scale.top + 8.0);
+        let y = (scale.y_of(minimum) + 4.0).max(scale.top + 8.0).min(scale.bottom);
         frame.write_in_margin(Class::MinIsrLabel, &[frame.words.minimum(&count(minimum))], y);
     }
 }

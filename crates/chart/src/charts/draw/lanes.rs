@@ -85,12 +85,6 @@ fn draw_bands(frame: &mut Frame, lane: &Lane, row: Rect, is_named: bool, losses:
         if !is_named {
             texts.insert(0, says(frame.words, &lane.names[0], &band.texts[0]));
         }
-        // Trouble that has no room for a word still has more than a colour.
-        match class {
-            Class::RefusedLabel => texts.push("×".to_owned()),
-            Class::WaitingLabel if band.class != Class::Undecided => texts.push("!".to_owned()),
-            _ => {}
-        }
         frame.write_on(class, &texts, rect);
     }
 }

@@ -1,16 +1,18 @@
 //! A plot of offsets: gaps, grid, marks and lines, in this order, and the names in its margin.
 
 use super::labels::Labels;
-use super::phases;
 use super::titles::{in_order, name_class, nameable, total_in_title};
+use super::{BESIDE, phases};
 use crate::account::Records;
 use crate::charts::model::{Line, Marks, Piece, Plot, overlap};
 use crate::columns::step_points;
+use crate::falls;
 use crate::frame::Frame;
 use crate::look::{LINE, LOSS};
 use crate::pyramid::SeriesKey;
 use crate::scale::{ValueScale, clamped};
 use crate::shapes::{Class, Glyph, Rect, Shape};
+use crate::terms::Term;
 use crate::words::says;
 use highwater_protocol::{Time, order};
 
@@ -156,9 +158,12 @@ impl Canvas<'_, '_> {
     /// Pieces that touch are one path.
     fn paths(&mut self, line: &Line) -> Vec<Points> {
         let runs = line.pieces.chunk_by(|one, next| next.2.0.since(one.2.1).0 <= 1);
-        let mut paths = Vec::from_iter(
-            runs.map(|run| run.iter().flat_map(|it| self.points(*it)).collect::<Points>()),
-        );
+        let mut raised = |piece: &Piece| {
+            let floor = self.y_of(falls::raised(0, &line.floors, piece.2.0));
+            self.points(*piece).into_iter().map(move |(x, y)| (x, y.min(floor)))
+        };
+        let mut paths =
+            Vec::from_iter(runs.map(|run| run.iter().flat_map(&mut raised).collect::<Points>()));
         // Nothing is committed before a high watermark first moves.
         if let (Class::HighWatermark, [path], Some(created)) =
             (line.class, &mut paths[..], self.plot.subject.partition.changes.first())
@@ -348,13 +353,30 @@ impl Canvas<'_, '_> {
 
     /// Each name stands at the height where its line ends, or as near as the others let it.
     fn name_lines(&mut self, count: usize) {
-        let lines = in_order(self.plot, count);
+        let (lines, mut rows) = (in_order(self.plot, count), Vec::new());
+        let has_room = (lines.len() + 1) as f64 * PITCH <= self.rect.height;
+        let is_shared = self.plot.has_group() && self.frame.parts.is_none();
+        let remark = [self.frame.words.line_of_partition_remark.to_owned()];
+        for line in lines {
+            rows.push((line, name_class(line), &line.names[..]));
+            if line.class == Class::HighWatermark && is_shared && has_room {
+                rows.push((line, Class::RowName, &remark));
+            }
+        }
         let mut least = self.rect.y + LINE - 6.0;
-        for (i, line) in lines.iter().enumerate() {
-            let most = self.rect.bottom() - PITCH * (lines.len() - 1 - i) as f64;
+        for (i, (line, class, names)) in rows.iter().enumerate() {
+            let most = self.rect.bottom() - PITCH * (rows.len() - 1 - i) as f64;
             let y = (self.y_of(line.last()) + 4.0).min(most).max(least);
-            self.frame.write_in_margin(name_class(line), &line.names, y);
+            self.frame.write_in_margin(*class, names, y);
             least = y + PITCH;
+            let term = match line.class {
+                Class::HighWatermark => Term::HighWatermark,
+                Class::GroupOffset | Class::OtherGroupOffset => Term::CommittedOffset,
+                _ => continue,
+            };
+            let edges = (self.rect.right() + BESIDE, self.frame.picture.width);
+            let place = Rect::from_edges(edges.0, y - PITCH + 3.0, edges.1, y + 3.0);
+            self.frame.overlay.terms.extend((edges.0 < edges.1).then_some((term, place)));
         }
     }
 }

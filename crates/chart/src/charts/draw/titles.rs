@@ -10,6 +10,8 @@ use highwater_words::count;
 use std::cmp::Reverse;
 
 const BETWEEN: f64 = 10.0;
+/// The room for the longest value of the ISR.
+const VALUE: f64 = 104.0;
 /// The piece of a line before its name.
 const SAMPLE: f64 = 14.0;
 /// From one line of a title in the gutter to the next.
@@ -42,6 +44,8 @@ pub(super) fn draw(frame: &mut Frame, title: &Title, rect: Rect) {
             x += class.width_of(text) + BETWEEN;
         }
     }
+    let taken = x + if value.is_some() { VALUE } else { 0.0 };
+    frame.beside_title = Rect::from_edges(taken, y - 12.0, right, y);
     if let Some(value) = value {
         let rect = Rect { x, y: y - 12.0, width: right - x, height: LINE };
         frame.overlay.values.push((rect, value.clone(), frame.options.language));

@@ -7,6 +7,7 @@ use crate::look::Tone;
 use crate::picture::parts::Part;
 use crate::readout::ReplicaReadout;
 use crate::shapes::Class;
+use crate::terms::Term;
 use highwater_protocol::{Micros, NodeId};
 use highwater_sim::ledger::DELAY;
 use highwater_sim::probe::Countdown;
@@ -64,7 +65,7 @@ impl Instant<'_> {
                 return self.figure(Tone::Muted, OfLog::TopicDeleted);
             }
             Role::Unassigned => (Tone::Muted, OfReplica::Unassigned),
-            _ if !self.shows(Part::Roles) => return Note::name(Tone::Muted, ""),
+            _ if !self.shows(Part::Roles) => return Note::name(Term::Replica, Tone::Muted, ""),
             Role::Leader => (Tone::Accent, OfReplica::Leader),
             _ if self.is_zombie(id) => (Tone::Bad, OfReplica::OldLeader),
             Role::InSync => (Tone::Muted, OfReplica::Follower),

@@ -5,6 +5,7 @@ use crate::claims::OfController;
 use crate::look::Tone;
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
+use crate::terms::Term;
 use highwater_protocol::NodeId;
 
 impl Instant<'_> {
@@ -72,7 +73,12 @@ impl Instant<'_> {
         }
         notes.extend(self.silence_note());
         let notes = self.with_registration(notes);
-        Card { node: None, title: Note::name(Tone::Ink, words.quorum), members, notes }
+        Card {
+            node: None,
+            title: Note::name(Term::Quorum, Tone::Ink, words.quorum),
+            members,
+            notes,
+        }
     }
 
     /// Whose heartbeats are missing.

@@ -7,6 +7,7 @@ use crate::look::Tone;
 use crate::picture::facts::grid::Grid;
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
+use crate::terms::Term;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{NodeId, PartitionId, order};
 use highwater_sim::Process;
@@ -68,7 +69,7 @@ impl Instant<'_> {
             // All of them are counted once, as the verdict's harm.
             match lost < self.lost(None) {
                 true => self.figure(Tone::Bad, OfPartitions::Lost(lost).of(ids)),
-                false => Note::name(Tone::Bad, ""),
+                false => Note::name(Term::Lost, Tone::Bad, ""),
             }
         });
         let trouble = worst.filter(|_| self.shows(Part::Roles)).map(|(worst, _)| {
@@ -80,7 +81,7 @@ impl Instant<'_> {
         let (name, head) = self.column_names(ids);
         Column {
             name,
-            head: Note::name(Tone::Ink, head),
+            head: Note::name(Term::Partition, Tone::Ink, head),
             opens: if ids.contains(&self.flow.partition) {
                 self.flow.partition
             } else {
@@ -233,7 +234,8 @@ impl Instant<'_> {
             all.iter().filter(|id| self.leader_of(**id).is_some_and(|own| ids.contains(&own)));
         let led = OfPartitions::Led(ids.to_vec(), led.count()).of(&all);
         let mut notes = vec![self.figure(Tone::Muted, led).of(Part::Roles)];
-        let mut name = Note::name(Tone::Ink, self.names().words.brokers(&count(ids.len())));
+        let mut name =
+            Note::name(Term::Broker, Tone::Ink, self.names().words.brokers(&count(ids.len())));
         if let [id] = *ids {
             name = self.title(Node::Broker(id)).or(id.to_string());
             notes.extend(self.process_note(id));

@@ -10,6 +10,7 @@ use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
 use crate::picture::{ClusterPicture, Motion, names};
 use crate::readout::{Readout, readout};
+use crate::terms::Term;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{Micros, NodeId, PartitionId, Time, order};
 use highwater_sim::probe::{Countdown, Probe};
@@ -63,8 +64,9 @@ impl<'a> Instant<'a> {
         tone: Tone,
         statement: Statement,
     ) -> Note {
+        let term = statement.term();
         let wordings = self.labeler.label(id, (self.now.time, self.now.time), statement);
-        Note { rank, part: Part::Details, tone, wordings, left: None }
+        Note { rank, part: Part::Details, tone, wordings, term, left: None }
     }
 
     /// A state or a figure that every picture may have.
@@ -91,7 +93,7 @@ impl<'a> Instant<'a> {
             trouble: self.process_note(*id),
             is_active: false,
         };
-        let title = Note::name(Tone::Ink, self.words().other_brokers_wordings());
+        let title = Note::name(Term::Replica, Tone::Ink, self.words().other_brokers_wordings());
         Card {
             node: None,
             title,
@@ -118,7 +120,7 @@ impl<'a> Instant<'a> {
         if let Some(first) = name.get_mut(..1).filter(|_| self.flow.lang == crate::Lang::En) {
             first.make_ascii_uppercase();
         }
-        Note::name(Tone::Ink, name)
+        Note::name(node.term(), Tone::Ink, name)
     }
 
     /// The partition's name, or its topic's if that has no other.
@@ -126,12 +128,12 @@ impl<'a> Instant<'a> {
         let (own, names) = (self.history(), self.names());
         let is_only =
             names.history.partitions.iter().filter(|other| other.topic == own.topic).count() == 1;
-        let name = if is_only {
-            self.words().topic_wordings(names.topic(own.topic))
+        let (term, name) = if is_only {
+            (Term::Topic, self.words().topic_wordings(names.topic(own.topic)))
         } else {
-            names.partition(own.partition).into()
+            (Term::Partition, names.partition(own.partition).into())
         };
-        Note::name(Tone::Ink, name).or(self.words().partition(&own.index.to_string()))
+        Note::name(term, Tone::Ink, name).or(self.words().partition(&own.index.to_string()))
     }
 
     pub(crate) fn shows(&self, part: Part) -> bool {

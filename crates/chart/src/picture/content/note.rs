@@ -2,6 +2,7 @@
 
 use crate::look::Tone;
 use crate::picture::parts::Part;
+use crate::terms::Term;
 use highwater_words::Wordings;
 
 /// What a note is about, the most urgent first. Where room is short, the last ones are left out.
@@ -24,15 +25,17 @@ pub(crate) struct Note {
     pub part: Part,
     pub tone: Tone,
     pub wordings: Wordings,
+    /// What explains it.
+    pub term: Term,
     /// How much of a countdown is left, from 0 to 1.
     pub left: Option<f64>,
 }
 
 impl Note {
     /// A name or a heading. Any other note is a claim, which an [`Instant`](super::Instant) makes.
-    pub(crate) fn name(tone: Tone, wordings: impl Into<Wordings>) -> Note {
+    pub(crate) fn name(term: Term, tone: Tone, wordings: impl Into<Wordings>) -> Note {
         let wordings = wordings.into();
-        Note { rank: Rank::Figure, part: Part::Brokers, tone, wordings, left: None }
+        Note { rank: Rank::Figure, part: Part::Brokers, tone, wordings, term, left: None }
     }
 
     /// The same, for a picture that has this part.

@@ -7,6 +7,7 @@ use crate::look::Tone;
 use crate::picture::facts::cast::Writer;
 use crate::picture::parts::Part;
 use crate::picture::rendered::Node;
+use crate::terms::Term;
 use highwater_protocol::{Acks, Micros};
 use highwater_sim::Series;
 use highwater_sim::schedule::Client;
@@ -90,7 +91,11 @@ impl Instant<'_> {
     }
 
     pub(super) fn all_partitions(&self, rank: Rank) -> Note {
-        Note { rank, ..Note::name(Tone::Muted, self.words().all_partitions).of(Part::Details) }
+        Note {
+            rank,
+            ..Note::name(Term::Partition, Tone::Muted, self.words().all_partitions)
+                .of(Part::Details)
+        }
     }
 
     /// The records of a producer that wait, and those that have failed.

@@ -7,6 +7,7 @@ use crate::picture::facts::copies::Written;
 use crate::picture::parts::Part;
 use crate::picture::rendered::Party;
 use crate::picture::trips::{self, Trip};
+use crate::terms::Term;
 use highwater_protocol::{NodeId, Offset, order};
 use highwater_sim::ledger::TransactionFate;
 use highwater_sim::ledger::harms::Kind;
@@ -271,7 +272,7 @@ impl Instant<'_> {
             runs.map(|own| (own.base_offset..own.next_offset(), own.first_value)).collect();
         let stretches = joined(runs.iter().map(|own| own.0.clone()).collect());
         Some(Numbers {
-            name: Note::name(Tone::Muted, self.words().numbers_of_wordings(name)),
+            name: Note::name(Term::Retry, Tone::Muted, self.words().numbers_of_wordings(name)),
             runs,
             stretches,
         })

@@ -33,22 +33,20 @@ impl Canvas<'_> {
                 Num(bottom - 12.0)
             );
             let (name, height) = (instant.words().band_wordings(), bottom - top - 8.0);
-            self.upright(Tone::Accent, &name, (x + 17.0, top.midpoint(*bottom)), height);
-            self.drawing
-                .scene
-                .terms
-                .push((Term::Isr, Rect { x, y: top + 4.0, width: 24.0, height }));
+            let pen = Pen::new(class(Tone::Accent)).bold(SMALL).about(Term::Isr);
+            self.upright(pen, &name, (x + 17.0, top.midpoint(*bottom)), height);
         }
         outline += &format!("H{}q-12 0-12-12V{}q0-12 12-12", Num(x + 12.0), Num(first + 12.0));
         self.add(Layer::Band, path("f-band", (x + 12.0, *first), &outline));
     }
 
     /// A name that is read from below.
-    fn upright(&mut self, tone: Tone, texts: &[String], (x, y): (f64, f64), room: f64) {
-        let pen = Pen::new(class(tone)).bold(SMALL).anchored(Anchor::Middle);
+    fn upright(&mut self, pen: Pen, texts: &[String], (x, y): (f64, f64), room: f64) {
+        let pen = pen.anchored(Anchor::Middle);
         if let Some(text) = texts.iter().find(|text| pen.width(text) <= room) {
             let turned = format!(" transform=\"rotate(-90 {} {})\">", Num(x), Num(y));
             self.add(Layer::Texts, pen.write((x, y), text).replacen('>', &turned, 1));
+            self.drawing.scene.terms.extend(pen.term.zip(Some(around(x - 15.0, y, 22.0, room))));
         }
     }
 
@@ -72,8 +70,8 @@ impl Canvas<'_> {
             );
             let names =
                 [instant.name(Node::Rack(rack)), instant.run.schedule().rack_name(rack).to_owned()];
-            let (pen, y, room) =
-                (Pen::new(class(tone)).bold(SMALL), super::middle(rect), rect.width - 12.0);
+            let pen = Pen::new(class(tone)).bold(SMALL).about(Term::Rack);
+            let (y, room) = (super::middle(rect), rect.width - 12.0);
             let down = (tone == Tone::Bad && rect.height >= 36.0)
                 .then(|| {
                     self.text(pen, &[instant.names().words.down.into()], (rect.x, y + 12.0), room)
@@ -84,7 +82,7 @@ impl Canvas<'_> {
                 .or(down)
                 .is_none()
             {
-                self.upright(tone, &names, (rect.x + 11.0, y), rect.height - 4.0);
+                self.upright(pen, &names, (rect.x + 11.0, y), rect.height - 4.0);
             }
             self.target(instant, Node::Rack(rack), Rect { width: rect.width - 2.0, ..rect }, "");
         }
@@ -128,7 +126,7 @@ impl Canvas<'_> {
             self.button(instant, node, text, (around(left, y, 60.0, CONTROL - 2.0), LARGE));
         }
         if matches!(pane.controls, Controls::Menu | Controls::CrashAndMenu) {
-            self.more(instant, id, y);
+            self.more(instant, id, (self.layout.width - CONTROL - 6.0, y));
         }
     }
 
@@ -136,7 +134,7 @@ impl Canvas<'_> {
     fn partition_name(&mut self, instant: &Instant, rect: Rect, hint: &str) {
         let (node, x, y) =
             (Node::Partition(instant.facts.partition), rect.x + 2.0, super::middle(rect));
-        let name = Note::name(Tone::Ink, instant.name(node));
+        let name = Note::name(Term::Partition, Tone::Ink, instant.name(node));
         let index =
             instant.words().partition(&instant.facts.history(instant.run).index.to_string());
         self.name(&name.or(index), (x, y - 3.0), rect.width - 2.0);
@@ -150,9 +148,9 @@ impl Canvas<'_> {
         self.target(instant, node, rect, hint);
     }
 
-    /// The button of a broker's menu, at the right edge.
-    pub(super) fn more(&mut self, instant: &Instant, id: NodeId, y: f64) {
-        let rect = around(self.layout.width - CONTROL - 6.0, y, CONTROL, CHIP);
+    /// The button of a broker's menu.
+    pub(super) fn more(&mut self, instant: &Instant, id: NodeId, (x, y): (f64, f64)) {
+        let rect = around(x, y, CONTROL, CHIP);
         self.add(Layer::Signs, path("f-dots", (rect.x + 11.0, y), "h.1m5 0h.1m5 0h.1"));
         self.target(instant, Node::More(id), rect, "");
     }

@@ -8,6 +8,7 @@ use crate::picture::layout::{CARD_PADDING, CARD_TITLE, chip_width};
 use crate::picture::rendered::Node;
 use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::shapes::Rect;
+use crate::terms::Term;
 use highwater_protocol::order;
 use highwater_words::count;
 
@@ -56,6 +57,7 @@ impl Canvas<'_> {
         }
         if instant.cast.hidden > 0 {
             self.remarks.push(Note::name(
+                Term::Hidden,
                 Tone::Muted,
                 instant.words().more_clients(&count(instant.cast.hidden)),
             ));
@@ -140,7 +142,9 @@ impl Canvas<'_> {
             x = own.right() + CHIP_GAP;
             match card.node {
                 Some(node) => self.chip(instant, (node, title, hint), own, false),
-                None => _ = self.centred(Pen::new("f-muted"), &[title.into()], own),
+                None => {
+                    self.centred(Pen::new("f-muted").about(card.title.term), &[title.into()], own);
+                }
             }
             if let Some(send) =
                 send.filter(|_| index == 0 && x + button_width(text) <= rect.right())
@@ -183,7 +187,7 @@ impl Canvas<'_> {
                 return x
                     + self
                         .text(
-                            Pen::new("f-muted"),
+                            Pen::new("f-muted").about(Term::Hidden),
                             &[rest],
                             (x, middle(area) + 4.0),
                             area.right() - x,
@@ -228,7 +232,11 @@ impl Canvas<'_> {
         }
         self.add(Layer::Records, rounded(look, rect, 8.0));
         let sign = if has_menu || !state.is_empty() { SIGN } else { 0.0 };
-        self.centred(Pen::new(ink), &[name.into()], Rect { width: rect.width - sign, ..rect });
+        self.centred(
+            Pen::new(ink).about(node.term()),
+            &[name.into()],
+            Rect { width: rect.width - sign, ..rect },
+        );
         self.target(instant, node, rect, hint);
     }
 

@@ -7,6 +7,7 @@ use crate::picture::layout::folds::{Folds, labels};
 use crate::picture::sketch::{Layer, Pen, path, rounded};
 use crate::shapes::Rect;
 use crate::svg::Num;
+use crate::terms::Term;
 use highwater_protocol::Offset;
 use std::ops::Range;
 
@@ -33,6 +34,24 @@ pub(super) fn look(state: State) -> (&'static str, &'static str) {
         State::Skipped => ("f-hollow f-dashed f-group", "f-group"),
         State::Aborted => ("f-hollow f-muted", "f-muted"),
         State::CommitMarker | State::AbortMarker => ("f-hollow f-ink", "f-ink"),
+    }
+}
+
+fn term(state: State) -> Term {
+    match state {
+        State::Committed | State::Down | State::Wrong => Term::Record,
+        State::Uncommitted => Term::Uncommitted,
+        State::Alone => Term::OneCopy,
+        State::Lost => Term::Lost,
+        State::Newer => Term::Diverged,
+        State::Deleted => Term::Retention,
+        State::Truncated => Term::Truncation,
+        State::Duplicate | State::OutOfOrder => Term::Retry,
+        State::Repeated => Term::Repeated,
+        State::Skipped => Term::Skipped,
+        State::Open | State::Aborted | State::CommitMarker | State::AbortMarker => {
+            Term::Transaction
+        }
     }
 }
 
@@ -96,6 +115,7 @@ impl Canvas<'_> {
 
     fn cell(&mut self, instant: &Instant, offsets: &Range<Offset>, state: State, mut rect: Rect) {
         let ((fill, ink), x, y) = (look(state), rect.x, super::middle(rect));
+        self.drawing.scene.terms.push((term(state), rect));
         if matches!(state, State::CommitMarker | State::AbortMarker) {
             self.add(Layer::Records, rounded(fill, around(x + 2.0, y, 25.0, 25.0), 13.0));
             let sign = if state == State::CommitMarker { "l4 4 7-8" } else { "m1-4.5 9 9m0-9-9 9" };

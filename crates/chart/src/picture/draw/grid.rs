@@ -13,6 +13,7 @@ use crate::picture::parts::Part;
 use crate::picture::rendered::{Node, Target};
 use crate::picture::sketch::{Layer, Pen, rounded};
 use crate::shapes::{Anchor, Rect};
+use crate::terms::Term;
 use highwater_protocol::{NodeId, PartitionId};
 
 impl Table {
@@ -35,15 +36,39 @@ impl Table {
 impl Canvas<'_> {
     pub(crate) fn grid(&mut self, instant: &Instant, grid: &Grid, table: &Table) {
         let (rows, ids) = (&grid.rows[table.row_merging], &grid.columns[table.column_merging]);
-        self.grid_rows(instant, table, rows, ids);
-        let columns: Vec<Column> = ids.iter().map(|ids| instant.column(grid, ids, rows)).collect();
-        for (index, (column, ids)) in columns.iter().zip(ids).enumerate() {
-            self.column(instant, table, (column, ids), table.columns(index, 1));
+        let harm = instant.harm(None);
+        if let Some(harm) = &harm {
+            let worst = instant.flow.point.as_ref().and_then(|point| point.worst);
+            let index =
+                ids.iter().position(|own| worst.is_some_and(|id| own.contains(&id))).unwrap_or(0);
+            let line = Line { y: table.harm, from: table.names[0], to: table.end };
+            let strip = self.layout.cards.lines.first().filter(|_| table.harm == table.troubles);
+            let lines = [strip.map_or(line, |own| Line::within(own.1)), line];
+            self.harm(harm, &lines, table.columns(index, 1).x + table.column / 2.0);
         }
+        for (block, rows) in rows.chunks(table.block.0).enumerate() {
+            let table = &table.of_block(block);
+            self.grid_rows(instant, table, rows, ids);
+            let columns = Vec::from_iter(ids.iter().map(|ids| instant.column(grid, ids, rows)));
+            for (index, (column, ids)) in columns.iter().zip(ids).enumerate() {
+                self.column(instant, (table, block), (column, ids), table.columns(index, 1));
+            }
+            self.grid_names(instant, table, ids);
+            // The columns are the same in each block, and so are their troubles.
+            self.troubles(table, &columns);
+        }
+        if let Some(harm) = harm {
+            self.say(instant, &instant.name(Node::Cluster), &[], &[harm]);
+        }
+    }
+
+    /// The topics above the columns, and what the lines above and below the cells are.
+    fn grid_names(&mut self, instant: &Instant, table: &Table, ids: &[Vec<PartitionId>]) {
         let (words, mut first) = (instant.words(), 0);
         for alike in ids.chunk_by(|one, next| instant.topic_of(one) == instant.topic_of(next)) {
             let (rect, name) = (table.columns(first, alike.len()), instant.topic_of(&alike[0]));
             let name = Note::name(
+                Term::Topic,
                 Tone::Ink,
                 name.map(|name| words.topic_wordings(name)).unwrap_or_default(),
             );
@@ -54,25 +79,15 @@ impl Canvas<'_> {
             }
             first += alike.len();
         }
-        for (text, y) in [
-            (words.row_partition, Some(table.heads)),
-            (words.row_readers, table.readers),
-            (words.row_in_sync, table.in_sync),
+        for (text, term, y) in [
+            (words.row_partition, Term::Partition, Some(table.heads)),
+            (words.row_readers, Term::Group, table.readers),
+            (words.row_in_sync, Term::Isr, table.in_sync),
         ] {
-            let (pen, x) = (Pen::new("f-muted").anchored(Anchor::End), table.cells.x - 6.0);
-            y.and_then(|y| self.text(pen, &[text.into()], (x, y), x));
+            let (pen, x) =
+                (Pen::new("f-muted").about(term).anchored(Anchor::End), table.cells.x - 6.0);
+            y.and_then(|y| self.text(pen, &[text.into()], (x, y), x - table.names[0] + 2.0));
         }
-        if let Some(harm) = instant.harm(None) {
-            let worst = instant.flow.point.as_ref().and_then(|point| point.worst);
-            let index =
-                ids.iter().position(|own| worst.is_some_and(|id| own.contains(&id))).unwrap_or(0);
-            let line = Line { y: table.harm, from: table.names[0], to: table.end };
-            let strip = self.layout.cards.lines.first().filter(|_| table.harm == table.troubles);
-            let lines = [strip.map_or(line, |own| Line::within(own.1)), line];
-            self.harm(&harm, &lines, table.columns(index, 1).x + table.column / 2.0);
-            self.say(instant, &instant.name(Node::Cluster), &[], &[harm]);
-        }
-        self.troubles(table, &columns);
     }
 
     /// Columns side by side with the same trouble share a frame and its words.
@@ -145,7 +160,7 @@ impl Canvas<'_> {
                     &hint,
                 );
                 if table.has_menus {
-                    self.more(instant, id, y);
+                    self.more(instant, id, (table.end, y));
                 }
             }
         }
@@ -154,7 +169,7 @@ impl Canvas<'_> {
     fn column(
         &mut self,
         instant: &Instant,
-        table: &Table,
+        (table, block): (&Table, usize),
         (column, ids): (&Column, &[PartitionId]),
         rect: Rect,
     ) {
@@ -164,7 +179,8 @@ impl Canvas<'_> {
         );
         let line = |y: f64| around(rect.x, y - 4.0, rect.width, LABELS - 3.0);
         let is_chosen = ids.contains(&instant.flow.partition) && instant.shows(Part::Details);
-        let head = Pen::new(if is_chosen { "f-on" } else { "f-ink" }).bold(SMALL);
+        let head =
+            Pen::new(if is_chosen { "f-on" } else { "f-ink" }).bold(SMALL).about(column.head.term);
         if let Some(width) =
             self.centred(head, &column.head.wordings, line(table.heads)).filter(|_| is_chosen)
         {
@@ -184,6 +200,10 @@ impl Canvas<'_> {
         let (node, name) = (Node::Partition(column.opens), column.name.clone());
         let mut target =
             Target { node, name, ..new_target(instant, Node::Partition(ids[0]), rect, &hint) };
+        if block > 0 {
+            self.drawing.said.pop();
+            target.mark += &format!("-block-{block}");
+        }
         for (index, cell) in
             column.cells.iter().enumerate().filter_map(|(index, own)| Some((index, own.as_ref()?)))
         {
@@ -196,7 +216,7 @@ impl Canvas<'_> {
                 table.row - 3.0,
             );
             self.add(Layer::Records, rounded(fill, rect, 5.0));
-            self.centred(Pen::new(ink), &cell.text.wordings, rect);
+            self.centred(Pen::new(ink).about(cell.text.term), &cell.text.wordings, rect);
             let mark = format!("{}@{broker}", instant.names().partition(id));
             target.parts.push(Target {
                 mark,

@@ -2,7 +2,7 @@
 //! wording that fits there. One that doesn't fit is left out.
 
 use super::{Canvas, around, middle};
-use crate::look::{CHIP, LARGE, SMALL, Tone};
+use crate::look::{CHIP, LARGE, LINE, SMALL, Tone};
 use crate::picture::content::{Note, Rank};
 use crate::picture::layout::Pane;
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
@@ -45,7 +45,7 @@ pub(super) enum Side {
 
 pub(super) fn pen(note: &Note) -> Pen<'static> {
     let size = if note.rank == Rank::Point { LARGE } else { SMALL };
-    Pen { size, bold: note.tone != Tone::Muted, ..Pen::new(class(note.tone)) }
+    Pen { size, bold: note.tone != Tone::Muted, ..Pen::new(class(note.tone)).about(note.term) }
 }
 
 /// A note's wordings with their widths.
@@ -75,9 +75,8 @@ impl Canvas<'_> {
         (text, width): (&str, f64),
         (mut x, y): (f64, f64),
     ) {
-        self.last_note = around(x, y - 5.0, width, CHIP);
         if note.rank == Rank::Point {
-            self.point = Some(self.last_note);
+            self.point = Some(around(x, y - 5.0, width, CHIP));
         }
         if let Some(left) = note.left {
             // A circle of half the radius, with a stroke as wide as the radius, is a pie.
@@ -91,7 +90,20 @@ impl Canvas<'_> {
             self.add(Layer::Pies, path(&format!("f-pie {tone}"), (x + 6.0, y - 7.0), &outline));
             x += PIE;
         }
-        self.add(Layer::Texts, pen(note).write((x, y), text));
+        self.put(pen(note), (x, y), text);
+    }
+
+    /// Writes a text, and lets a page explain it by the pen's term.
+    pub(super) fn put(&mut self, pen: Pen, (x, y): (f64, f64), text: &str) {
+        let width = pen.width(text);
+        let before = match pen.anchor {
+            Anchor::Start => 0.0,
+            Anchor::Middle => width / 2.0,
+            Anchor::End => width,
+        };
+        let place = around(x - before - 3.0, y - 4.0, width + 6.0, LINE);
+        self.drawing.scene.terms.extend(pen.term.map(|term| (term, place)));
+        self.add(Layer::Texts, pen.write((x, y), text));
     }
 
     /// Returns the width, if it fits.
@@ -110,13 +122,13 @@ impl Canvas<'_> {
         room: f64,
     ) -> Option<f64> {
         let text = texts.iter().find(|text| !text.is_empty() && pen.width(text) <= room)?;
-        self.add(Layer::Texts, pen.write(at, text));
+        self.put(pen, at, text);
         Some(pen.width(text))
     }
 
     /// A name: large if that fits, or else small.
     pub(super) fn name(&mut self, note: &Note, at: (f64, f64), room: f64) -> Option<f64> {
-        let pen = Pen::new(class(note.tone));
+        let pen = Pen::new(class(note.tone)).about(note.term);
         note.wordings.chunks(1).find_map(|text| {
             [LARGE, SMALL].into_iter().find_map(|size| self.text(pen.bold(size), text, at, room))
         })
@@ -176,7 +188,7 @@ impl Canvas<'_> {
         let strip = self.layout.cards.lines.last().map(|(_, rect)| Line::within(*rect));
         for text in note.wordings.iter() {
             for rank in [Rank::Point, Rank::Harm] {
-                let note = Note { rank, ..Note::name(note.tone, &**text) };
+                let note = Note { rank, ..Note::name(note.term, note.tone, &**text) };
                 if lines.iter().chain(&strip).any(|line| self.label(&note, *line, x, &[Side::Near]))
                 {
                     return;

@@ -14,6 +14,7 @@ use crate::picture::rendered::{Node, Target};
 use crate::picture::sketch::{Layer, rounded};
 use crate::picture::trips::Trip;
 use crate::shapes::Rect;
+use crate::terms::Term;
 use highwater_words::count;
 
 /// From a cell or a line to the note beside it.
@@ -96,7 +97,11 @@ impl Canvas<'_> {
             self.target(instant, Node::Lost, rect, "");
         }
         if pane.hidden > 0 {
-            let note = Note::name(Tone::Muted, instant.words().more_replicas(&count(pane.hidden)));
+            let note = Note::name(
+                Term::Hidden,
+                Tone::Muted,
+                instant.words().more_replicas(&count(pane.hidden)),
+            );
             self.label(&note, Line::of(pane, pane.marks), 0.0, &[Side::Near]);
         }
     }
@@ -119,8 +124,10 @@ impl Canvas<'_> {
         }
         if let Some(y) = pane.heading {
             let short = own.and_then(|own| own.split([':', '：']).next()).unwrap_or_default();
-            let note =
-                own.map_or_else(|| instant.heading(), |own| Note::name(Tone::Ink, own).or(short));
+            let note = own.map_or_else(
+                || instant.heading(),
+                |own| Note::name(Term::Run, Tone::Ink, own).or(short),
+            );
             width = self
                 .name(
                     &note,

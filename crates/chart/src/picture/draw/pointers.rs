@@ -106,13 +106,10 @@ impl Canvas<'_> {
                 .as_ref()
                 .map(|_| Note { wordings: note.wordings[1..].to_vec().into(), ..*note });
             let x = placed.before(*offset);
-            if shortened.as_ref().is_some_and(|short| self.label(short, line, x, &[Side::Right]))
+            _ = shortened.as_ref().is_some_and(|short| self.label(short, line, x, &[Side::Right]))
                 || sides
                     .iter()
-                    .any(|sides| self.label(shortened.as_ref().unwrap_or(note), line, x, sides))
-            {
-                self.explain(Term::HighWatermark);
-            }
+                    .any(|sides| self.label(shortened.as_ref().unwrap_or(note), line, x, sides));
             self.drawing.said.push(instant.words().committed_said(&count(*offset)));
         }
         if let Some((offset, note)) = &log.last_stable {
@@ -149,7 +146,7 @@ impl Canvas<'_> {
                         .reworded(&|text| words.listed(text, position.1.wordings.shortest())),
                 };
                 self.label(
-                    &both.or(position.1.wordings.clone()),
+                    &Note { term: Term::CommittedOffset, ..both.or(position.1.wordings.clone()) },
                     line,
                     x(position),
                     &[Side::Left, Side::Right],
@@ -157,9 +154,7 @@ impl Canvas<'_> {
             }
             (Some(committed), Some(position)) => {
                 self.label(&position.1, line, x(position), &[Side::Right, Side::Left]);
-                if self.label(&committed.1, line, x(committed), &[Side::Left, Side::Right]) {
-                    self.explain(Term::CommittedOffset);
-                }
+                self.label(&committed.1, line, x(committed), &[Side::Left, Side::Right]);
             }
             (Some(only), None) | (None, Some(only)) => {
                 // The lag is at its right.
@@ -211,7 +206,7 @@ impl Canvas<'_> {
             let is_odd = log.focus.as_ref().is_some_and(|focus| focus.contains(&offsets.start));
             let pen = Pen {
                 bold: is_odd,
-                ..Pen::new(class(if is_odd { Tone::Warn } else { Tone::Muted }))
+                ..Pen::new(class(if is_odd { Tone::Warn } else { Tone::Muted })).about(Term::Retry)
             };
             let written =
                 self.centred(pen, &text, around(left - GAP / 2.0, y - 4.0, right - left, LINE));

@@ -8,6 +8,7 @@ use crate::picture::rendered::Node;
 use crate::picture::sketch::{Layer, Pen, class, path, rounded};
 use crate::shapes::Rect;
 use crate::svg::Num;
+use crate::terms::Term;
 use highwater_protocol::NodeId;
 
 const PADDING: f64 = 6.0;
@@ -36,12 +37,12 @@ impl Canvas<'_> {
         self.add(Layer::Boxes, rounded("f-box", rect, 8.0));
         self.name(&title, (x, rect.y + 18.0), room);
 
-        let pen = Pen::new("f-accent").bold(SMALL);
+        let pen = Pen::new("f-accent").bold(SMALL).about(Term::Session);
         let left = rect.x - pen.width(words.heartbeats).ceil() - 2.0 * PADDING;
         let first = pane.brokers.iter().position(|own| instant.serves(own.1));
         let first = first.filter(|_| left - pane.right >= COLUMN);
         let y = first.map_or(pane.above, |row| pane.middle(row) - 11.0);
-        self.add(Layer::Texts, pen.write((left, y), words.heartbeats));
+        self.put(pen, (left, y), words.heartbeats);
         self.take(Line::of(pane, y), left - PADDING, rect.right());
 
         for (_, id) in &pane.brokers {
@@ -60,7 +61,12 @@ impl Canvas<'_> {
                     rounded(&format!("f-solid {}", class(note.tone)), rest, 4.0),
                 );
             }
-            self.text(Pen::new(class(note.tone)), &note.wordings, (x, y + 19.0), room + 4.0);
+            self.text(
+                Pen::new(class(note.tone)).about(note.term),
+                &note.wordings,
+                (x, y + 19.0),
+                room + 4.0,
+            );
             self.say(instant, &instant.name(Node::Broker(*id)), &[note.longest()], &[]);
         }
         Some(())

@@ -6,12 +6,17 @@ use crate::picture::facts::grid::Grid;
 use crate::picture::parts::Part;
 use crate::shapes::Rect;
 
-/// The least width of a column, which a word needs, and the greatest.
-const COLUMN: (f64, f64) = (46.0, 104.0);
-/// The room for the brokers' notes, as far as the columns leave it.
-const NOTES: f64 = 180.0;
+/// The least width of a column, which a word needs; the usual one; and the greatest.
+const COLUMN: (f64, f64, f64) = (46.0, 104.0, 260.0);
+/// The room for the brokers' notes, as far as the columns leave it, and all that they can use.
+const NOTES: (f64, f64) = (180.0, 300.0);
+/// The least width of a block.
+const BLOCK: f64 = 420.0;
 
+/// The places in its first block. The others are the same, further to the right.
 pub(crate) struct Table {
+    /// How many rows a block has, and from one block to the next.
+    pub block: (usize, f64),
     /// Which of the grid's mergings are used.
     pub row_merging: usize,
     pub column_merging: usize,
@@ -33,34 +38,50 @@ pub(crate) struct Table {
     pub bottom: f64,
 }
 
+/// Into how many blocks the rows may be broken. No partition loses its own column for that.
+pub(super) fn blocks_max(needs: &Needs, grid: &Grid, width: f64) -> usize {
+    let merging = |blocks| across(needs, grid, width, blocks).2;
+    let is_merged = grid.columns[merging(1)].iter().any(|own| own.len() > 1);
+    let all = 2..=(width / BLOCK) as usize;
+    all.take_while(|blocks| is_merged || merging(*blocks) == merging(1)).count() + 1
+}
+
+/// The places of a block's names, the end of its notes, and the finest columns that fit.
+fn across(needs: &Needs, grid: &Grid, width: f64, blocks: usize) -> ([f64; 3], f64, usize) {
+    let name = EDGE + needs.racks(width);
+    let names = [EDGE, name, name + if width < NARROW { 66.0 } else { 84.0 }];
+    let menus = if has_menus(needs, width) { CONTROL + 4.0 } else { 0.0 };
+    let end = (width / blocks as f64).floor() - EDGE - menus;
+    // A merged column has counts beside its words.
+    let fits = |all: &Vec<Vec<_>>| {
+        let each = if all.iter().any(|own| own.len() > 1) { 1.5 } else { 1.0 } * COLUMN.0;
+        all.len() as f64 * each <= end - names[2]
+    };
+    (names, end, grid.columns.iter().position(fits).unwrap_or(grid.columns.len() - 1))
+}
+
+fn has_menus(needs: &Needs, width: f64) -> bool {
+    needs.has_controls && width >= NARROW
+}
+
 impl Table {
     pub(super) fn new(needs: &Needs, grid: &Grid, step: Step, (top, width): (f64, f64)) -> Table {
-        let name = EDGE + needs.racks(width);
-        let names = [EDGE, name, name + if width < NARROW { 66.0 } else { 84.0 }];
-        let has_menus = needs.has_controls && width >= NARROW;
-        let end = width - EDGE - if has_menus { CONTROL + 4.0 } else { 0.0 };
-        let room = end - names[2];
-        // A merged column has counts beside its words.
-        let fits = |all: &Vec<Vec<_>>| {
-            all.len() as f64
-                * if all.iter().any(|own| own.len() > 1) { 1.5 } else { 1.0 }
-                * COLUMN.0
-                <= room
-        };
-        let column_merging = grid.columns.iter().position(fits).unwrap_or(grid.columns.len() - 1);
+        let (names, end, column_merging) = across(needs, grid, width, step.blocks);
+        let (room, rows) = (end - names[2], grid.rows[step.merges].len().div_ceil(step.blocks));
         let count = grid.columns[column_merging].len() as f64;
         let partitions: usize = grid.columns[0].iter().map(Vec::len).sum();
         let notes = if width >= NARROW
-            && room - NOTES
+            && room - NOTES.0
                 >= count * if count as usize == partitions { 1.2 } else { 2.0 } * COLUMN.0
         {
-            NOTES
+            NOTES.0
         } else {
             0.0
         };
-        let column = ((room - notes) / count).min(COLUMN.1).floor();
+        let wide = ((room - NOTES.1) / count).min(COLUMN.2);
+        let column = ((room - notes) / count).min(COLUMN.1).max(wide).floor();
         let row = if step.row == ROW { CHIP + 4.0 } else { CHIP };
-        let height = row * grid.rows[step.merges].len() as f64;
+        let height = row * rows as f64;
         let cells = Rect { x: names[2], y: top + 2.0 * LABELS, width: column * count, height };
         let mut y = cells.bottom() - 5.0;
         let mut next = || {
@@ -72,6 +93,7 @@ impl Table {
         let troubles = next();
         let harm = if step.row == ROW_LEAST { troubles } else { next() + 2.0 };
         Table {
+            block: (rows, (width / step.blocks as f64).floor()),
             row_merging: step.merges,
             column_merging,
             names,
@@ -79,7 +101,7 @@ impl Table {
             row,
             column,
             end,
-            has_menus,
+            has_menus: has_menus(needs, width),
             topics: top + LABELS - 6.0,
             heads: cells.y - 5.0,
             readers,
@@ -88,5 +110,12 @@ impl Table {
             harm,
             bottom: harm + 6.0,
         }
+    }
+
+    /// The places in a block.
+    pub(crate) fn of_block(&self, index: usize) -> Table {
+        let by = self.block.1 * index as f64;
+        let cells = Rect { x: self.cells.x + by, ..self.cells };
+        Table { names: self.names.map(|x| x + by), cells, end: self.end + by, ..*self }
     }
 }

@@ -116,7 +116,7 @@ pub(crate) fn position(case: Case<'_>, client: Client) -> Option<&Series> {
 pub(crate) fn of_reader(case: Case, client: Client, value: &OfReader) -> bool {
     let history = case.run.history();
     let at = position(case, client).and_then(|own| own.at(case.time));
-    let stable = history.last_stable(case.id()).map(|own| case.value(own));
+    let stable = case.stable();
     let (outages, committed) = match client {
         Client::Consumer(index) => (&case.ledger.consumers[index].outages, None),
         Client::Group(index) => {

@@ -211,7 +211,7 @@ fn fell(case: Case, Fall { time, from, to, leader, cause }: Fall) -> bool {
         let states = &case.run.history().broker(leader).unwrap().states;
         states.iter().any(|it| it.1 == Process::Down && it.0 < time)
     };
-    (before.last_mark(), then.last_mark()) == (from, to)
+    (before.told_mark(), then.told_mark()) == (from, to)
         && to < from
         && match cause {
             FallCause::UncleanElection => then.end(leader) < from && was_out(),
@@ -232,13 +232,13 @@ pub(crate) fn of_log(case: Case, value: &OfLog) -> bool {
         records(case).any(|own| has(own, offset) && own.transaction.is_some_and(holds))
     };
     let sum = |count: &dyn Fn(&RecordRun) -> u64| records(case).map(count).sum::<u64>();
-    let stable = case.run.history().last_stable(case.id()).map(|own| case.value(own));
+    let stable = case.stable();
     match *value {
         TopicDeleted => case.own.deleted_at().is_some_and(|time| time <= case.time),
         Leader(leader) => case.always(|it| {
             it.leader().map(|id| (id, it.state().unwrap().replicas[0] == id)) == leader
         }),
-        Isr(ref members) | BriefIsr(ref members) => case.always(|it| has_members(it, members)),
+        Isr(ref members) => case.always(|it| has_members(it, members)),
         InSync { size, replicas, minimum } => {
             (size, replicas) == (case.isr().len(), case.state().unwrap().replicas.len())
                 && minimum == case.own.min_insync_replicas.at(case.time)

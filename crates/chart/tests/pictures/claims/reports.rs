@@ -261,7 +261,8 @@ fn a_write_with_acks_0_is_not_called_acknowledged() {
 
 #[test]
 fn a_leader_that_restarted_is_not_said_to_have_followed() {
-    let script = "topic t replicas=[1,2,3] min.insync.replicas=2\nproducer p rate=1/s\n\
+    let script = "feature latest-offset-waits-for-epoch-start=off\n\
+        topic t replicas=[1,2,3] min.insync.replicas=2\nproducer p rate=1/s\n\
         at 7s crash brokers 1..3 for 3s\nrun 40s";
     let (chart, _) = charts(&run(script), LAPTOP);
     let notes = Vec::from_iter(chart.items.iter().filter_map(|it| it.note.as_deref()));

@@ -171,6 +171,7 @@ fn empty_partition(
         isr_size: Series::default(),
         min_insync_replicas: Series::default(),
         high_watermark: Series::default(),
+        hides_lower_mark: layout.schedule.features.latest_offset_waits_for_epoch_start,
         replicas: Vec::new(),
     }
 }
