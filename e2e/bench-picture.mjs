@@ -77,11 +77,11 @@ export async function dragValue(page, url) {
  * @param {number} partitions
  * @param {Function} follow
  */
-export async function playWhole(page, url, partitions, follow) {
+export async function playWhole(page, url, partitions, follow, charts = "main") {
   const topics = ["a", "b"].map((name) => `topic ${name} partitions=${partitions / 2} replication.factor=3\n`).join("");
   const script = `brokers 1..5\n${topics}producer web topic=a rate=50/s\nat 2s crash broker 1\nrun 15s`;
   page.setDefaultTimeout(300_000);
-  await open(page, `${url}#p:${encodeURIComponent(script)}&t=1.5s`);
+  await open(page, `${url}#p:${encodeURIComponent(script)}&t=1.5s&charts=${charts}`);
   await page.waitForSelector(by("stories"));
   await use(page, ui.play).click();
   const now = `document.querySelector('${by("flow")} svg').ariaLabel`;

@@ -276,6 +276,10 @@ const dragged = async (browser) => dragValue(await deskPage(browser), site.url);
 const whole = (partitions) => async (browser) =>
   figures(`playing ${partitions} partitions`, await playWhole(await deskPage(browser, "no-preference"), site.url, partitions, follow));
 
+const TEN = "latency,followers,producers,outages,UnderReplicatedPartitions,UnderMinIsrPartitionCount,IsrShrinksPerSec,LeaderCount,MaxLag,OfflinePartitionsCount";
+const tenCharts = async (browser) =>
+  figures("playing 2000 partitions with ten charts", await playWhole(await deskPage(browser, "no-preference"), site.url, 2000, follow, TEN));
+
 const browser = await launch();
 async function print(measure, prefix = "") {
   const all = [];
@@ -289,6 +293,6 @@ for (const encoding of ["br", "gzip"]) {
   compress(encoding);
   for (const measure of [article, crashEarly, start, inChinese, linkEarly, byLink]) await print(measure, `${encoding}, `);
 }
-for (const measure of [scrub, zoom, click, dragged, play, whole(10), whole(2000), uplot]) await print(measure);
+for (const measure of [scrub, zoom, click, dragged, play, whole(10), whole(2000), tenCharts, uplot]) await print(measure);
 await browser.close();
 site.close();

@@ -67,6 +67,13 @@ test("a figure's link has its partition, its language and its theme", async ({ p
   }
 });
 
+test("it shows further charts by name", async ({ page, site }) => {
+  await page.goto(publish(site, `<high-water show="controls latency IsrShrinksPerSec">${FENCE}</high-water>`));
+  const titles = page.locator("high-water #chart .hd");
+  await titles.nth(1).waitFor();
+  assert.deepEqual(await titles.allTextContents(), ["Write latency", "ISR shrinks by leaders"]);
+});
+
 test("whatever it shows, each broker's role has its word and its colour", async ({ page, site }) => {
   await page.goto(publish(site, `<high-water at="20s" show="stage isr">${FENCE}</high-water>`));
   const names = page.locator("high-water #stage text").filter({ hasText: /^(down|leader|follower)$/ });

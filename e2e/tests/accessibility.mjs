@@ -88,7 +88,7 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   await page.waitForSelector("dialog.help[open]");
   await lookInBoth(page, "the help", found);
   await page.keyboard.press("Escape");
-  for (const [name, fold] of [["why", ui.decidedToggle], ["requests"], ["controller", ui.metricsToggle], ["events", ui.chartsTable], ["records"], ["compare"]]) {
+  for (const [name, fold] of [["why", ui.decidedToggle], ["requests"], ["controller"], ["events", ui.chartsTable], ["records"], ["compare"]]) {
     await tab(page, name);
     if (fold) await use(page, fold).click();
     await lookInBoth(page, `the tab ${name}`, found);

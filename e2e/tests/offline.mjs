@@ -14,8 +14,8 @@ async function useRareParts(page) {
   await use(page, ui.releases).selectOption("2.6");
   await tab(page, "controller");
   await page.waitForSelector(by("zookeeper"));
-  await use(page, ui.metricsToggle).click();
-  await page.waitForSelector("[data-readings]");
+  await use(page, ui.chart("producers")).click();
+  await page.waitForSelector(by("graph-producers"));
   await editor(page);
   await use(page, ui.openReference).click();
   await page.locator(by("reference")).getByText("linger.ms", { exact: true }).waitFor();

@@ -82,8 +82,7 @@ test("the tables of Logs and Controller are not cut after one row", async ({ pag
   await tab(page, "logs");
   await uncovered(page, `${by("stage")} tbody td.status`);
   await tab(page, "controller");
-  await use(page, ui.metricsToggle).click();
-  await uncovered(page, `${by("metrics")} tbody:first-of-type tr`);
+  await uncovered(page, `${by("controller")} dd`);
 });
 
 test("faults that the run doesn't reach are named beside the axis", async ({ page, url }) => {

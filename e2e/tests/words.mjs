@@ -68,8 +68,6 @@ async function tourOfMenu(page, look) {
 
 /** What runs say in which nothing, or nothing bad, happens. */
 async function tourOfQuietRuns(page, look) {
-  await use(page, ui.metricsToggle).click();
-  await look("no metric moves", by("metrics-empty"));
   await tab(page, "records");
   await look("no producer", `${by("records")}:not(:has(.chips)) .none`);
   await write(page, HEALTHY);
@@ -99,8 +97,8 @@ async function tourOfExamples(page, look) {
 
   await preset(page, "sync-vs-async");
   await tab(page, "controller");
-  await use(page, ui.metricsToggle).click();
-  await look("metrics", `${by("metrics")} table`);
+  await use(page, ui.chart("latency")).click();
+  await look("a further chart", by("graph-latency"));
   await tab(page, "events");
   await use(page, ui.filter).selectOption("all");
   await look("events", by("why"));

@@ -114,7 +114,7 @@ function inFolder(name) {
 /** The documents under each heading of the sidebar, as in docs/README.md. Those that are missing here come under `reference`. */
 const GROUPS = {
   start: ["index", "manual"],
-  learn: ["learn", "playground", "verdict", "articles", "comparison"],
+  learn: ["learn", "playground", "verdict", "charts", "articles", "comparison"],
   lessons: inFolder("lessons"),
   stories: inFolder("stories"),
   setup: ["drill", "import", "before-after", "durability", "consumers", "exactly-once", "kafka-bugs", "errors", "incident"],

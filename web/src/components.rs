@@ -28,7 +28,6 @@ pub(crate) mod lesson;
 mod linked;
 pub(crate) mod losses;
 pub(crate) mod messages;
-pub(crate) mod metrics;
 pub(crate) mod more;
 pub(crate) mod number;
 pub(crate) mod overview_card;

@@ -55,6 +55,8 @@ pub(crate) struct PartitionAccount {
     pub exposed: Vec<Records>,
     pub no_writes: Outages,
     pub no_reads: Outages,
+    /// When writes were slow, each time with the producer.
+    pub slow: Vec<(Interval, usize)>,
     /// It had fewer in sync than the minimum, and a producer with acks=all writes to its topic.
     pub refusing: Vec<Interval>,
     /// The consumer groups that read it, the one that fared worst first.
@@ -132,6 +134,10 @@ impl Account {
         for of in &ledger.partitions {
             let own = &mut partitions[usize::from(of.partition.0)];
             (own.no_leader, own.stuck) = (of.no_working_leader.clone(), of.stuck.clone());
+        }
+        for part in harms.get(Kind::Slow).iter().flat_map(|harm| &harm.parts) {
+            let own = part.partition.map(|id| &mut partitions[usize::from(id.0)]);
+            own.into_iter().for_each(|own| own.slow.push((part.when, part.of.into())));
         }
         leaders::enter(run, &mut partitions);
         groups::enter(history, ledger, &mut partitions);

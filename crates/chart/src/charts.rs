@@ -6,6 +6,7 @@
 pub(crate) mod content;
 mod description;
 pub(crate) mod draw;
+pub(crate) mod graphs;
 mod layout;
 mod model;
 pub(crate) mod overlay;
@@ -14,11 +15,14 @@ pub(crate) mod zoom;
 
 use crate::account::Account;
 use crate::frame::Frame;
+use crate::names::Names;
 use crate::options::Options;
 use crate::pyramid::Cache;
 use crate::shapes::Chart;
+use graphs::Graphs;
 use highwater_explain::{Analysis, Diagnosed};
 use highwater_protocol::{PartitionId, Time};
+use highwater_series::GraphKind;
 use highwater_sim::Run;
 use overlay::Overlay;
 use std::rc::Rc;
@@ -32,6 +36,10 @@ pub struct Extras<'a> {
     pub fits: bool,
     /// Whether it is about all partitions: two are stacked, and more get lanes.
     pub is_whole: bool,
+    /// The further charts, from top to bottom. They add to the height.
+    pub graphs: &'a [GraphKind],
+    /// Whether those follow the time axis of the main charts, as on a page that scrolls to them.
+    pub scrolls: bool,
     pub ghost: Option<Ghost<'a>>,
     /// The time of day at an instant, in the replay of an incident.
     pub wall: Option<&'a dyn Fn(Time) -> Time>,
@@ -49,19 +57,25 @@ pub struct Ghost<'a> {
 #[derive(Clone, Debug)]
 pub struct Charts {
     pub analysis: Rc<Analysis>,
+    pub graphs: Rc<Graphs>,
     pub(crate) account: Account,
 }
 
 impl Charts {
     /// They mark the harms, but nothing that only a diagnosis knows.
     pub fn new(analysis: &Rc<Analysis>) -> Charts {
-        Charts { analysis: Rc::clone(analysis), account: Account::new(analysis) }
+        let graphs = Rc::new(Graphs::new(analysis));
+        Charts { analysis: Rc::clone(analysis), graphs, account: Account::new(analysis) }
     }
 
     /// They also show the phases of the outages, and which faults did the harm.
     pub fn diagnosed(diagnosed: &Diagnosed) -> Charts {
-        let account = Account::new(diagnosed).with_diagnosis(&diagnosed.diagnosis);
-        Charts { analysis: Rc::clone(&diagnosed.analysis), account }
+        Charts::new(&diagnosed.analysis).with_diagnosis(diagnosed)
+    }
+
+    #[must_use]
+    pub fn with_diagnosis(self, diagnosed: &Diagnosed) -> Charts {
+        Charts { account: self.account.with_diagnosis(&diagnosed.diagnosis), ..self }
     }
 
     pub(crate) fn run(&self) -> &Run {
@@ -87,7 +101,21 @@ impl Charts {
         cache: &mut Cache,
         extras: Extras,
     ) -> (Chart, Overlay) {
-        lay_out(self.run(), &self.account, options, cache, extras)
+        let mut frame = frame(self.run(), &self.account, options, cache, extras);
+        let name = frame.names.partition(options.partition);
+        let runs = extras.ghost.map(|ghost| ghost.charts).into_iter().chain([self]);
+        for &kind in extras.graphs.iter().filter(|kind| self.graphs.monitor.has(**kind)) {
+            let of_run = |charts: &Charts| {
+                let (run, names) = (charts.run(), Names::of(charts.run(), options.language));
+                let mut ids = run.history().partitions.iter().map(|it| it.partition);
+                let own = ids.find(|id| !kind.is_of_partition() || names.partition(*id) == name);
+                let own = own.filter(|_| charts.graphs.monitor.has(kind))?;
+                Some((charts.graphs.get(kind, own, options.language), run.now()))
+            };
+            let graphs = Vec::from_iter(runs.clone().filter_map(of_run));
+            frame.graphs.extend((!graphs.is_empty()).then_some(graphs));
+        }
+        frame.lay_out()
     }
 }
 
@@ -95,20 +123,20 @@ impl Chart {
     /// The charts of a run that is still going on. They mark no harm.
     pub fn so_far(run: &Run, options: &Options) -> Chart {
         let extras = Extras { fits: true, ..Extras::default() };
-        lay_out(run, &Account::default(), options, &mut Cache::default(), extras).0
+        frame(run, &Account::default(), options, &mut Cache::default(), extras).lay_out().0
     }
 }
 
-fn lay_out(
-    run: &Run,
-    account: &Account,
-    options: &Options,
-    cache: &mut Cache,
-    extras: Extras,
-) -> (Chart, Overlay) {
+fn frame<'a>(
+    run: &'a Run,
+    account: &'a Account,
+    options: &'a Options,
+    cache: &'a mut Cache,
+    extras: Extras<'a>,
+) -> Frame<'a> {
     let mut frame = Frame::new(run.history(), run.schedule(), options, cache);
     frame.account = Some(account);
     frame.extras = extras;
     frame.has_overview = extras.is_whole || !options.panels.is_empty();
-    frame.lay_out()
+    frame
 }

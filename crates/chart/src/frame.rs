@@ -2,6 +2,7 @@
 
 use crate::account::Account;
 use crate::charts::Extras;
+use crate::charts::graphs::Prepared;
 use crate::charts::overlay::Overlay;
 use crate::claims::{Labeler, Statement};
 use crate::look::SMALL;
@@ -39,6 +40,8 @@ pub(crate) struct Frame<'a> {
     /// Only in a figure's small chart.
     pub parts: Option<Parts>,
     pub extras: Extras<'a>,
+    /// Each further chart: that of an earlier run first, and each with the end of its run.
+    pub graphs: Vec<Vec<(Rc<Prepared>, Time)>>,
     /// Where lines end: the window's end, or how far the run has come.
     pub end: Time,
     pub picture: Chart,
@@ -91,6 +94,7 @@ impl<'a> Frame<'a> {
             has_overview: true,
             parts: None,
             extras: Extras::default(),
+            graphs: Vec::new(),
             picture,
             overlay: Overlay::default(),
             earlier: Cache::default(),

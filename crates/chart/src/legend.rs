@@ -103,19 +103,6 @@ impl Mark {
                 let rect = Rect::from_edges(1.0, 5.0, SAMPLE_WIDTH - 1.0, SAMPLE_HEIGHT);
                 vec![item(area, Shape::Rect(rect)), item(line, Shape::Line(level(5.0)))]
             }
-            Mark::Bars(class) => {
-                let bar = |i: i32| {
-                    let x = 9.0 + 6.0 * f64::from(i);
-                    item(class, Shape::Rect(Rect { x, y: 4.0, width: 5.0, height: 14.0 }))
-                };
-                (0..5).map(bar).collect()
-            }
-            Mark::Overflow => {
-                let mut bars = Mark::Bars(Class::Acknowledged).sample();
-                let slash = vec![(14.0, 9.5), (22.0, 6.5)];
-                bars.push(item(Class::Overflow, Shape::Line(slash)));
-                bars
-            }
             Mark::Cut(class) => {
                 let cut = Rect::from_edges(MIDDLE.0 - 2.5, 2.0, MIDDLE.0 + 2.5, 16.0);
                 vec![item(class, Shape::Rect(cut))]

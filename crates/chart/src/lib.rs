@@ -57,6 +57,7 @@ mod topics;
 mod words;
 
 pub use card::{Card, CardTexts, FilmFrame, Poster, SLIDE_WIDTH, Setup, Viewpoint};
+pub use charts::graphs::{Graphs, PlacedGraph};
 pub use charts::overlay::OverviewRow;
 pub use charts::{Charts, Extras, Ghost};
 pub use charts::{overlay::Overlay, zoom::Zoom};

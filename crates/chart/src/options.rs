@@ -2,6 +2,7 @@
 
 use crate::topics::ordinary;
 use highwater_protocol::{PartitionId, Time};
+use highwater_series::GraphKind;
 use highwater_sim::History;
 use highwater_words::Lang;
 
@@ -24,7 +25,8 @@ pub enum PanelKind {
     Offsets,
     /// The members and coordinators of the groups that read the partition, and transactions.
     Groups,
-    Producers,
+    /// A further chart. It is drawn if [`Extras::graphs`](crate::Extras::graphs) has it.
+    Graph(GraphKind),
     /// Several schemes side by side: a row each. Only in [`Chart::comparing`](crate::Chart).
     Schemes,
     /// Messages between nodes: a row a node. Only in [`SpaceTime`](crate::SpaceTime).
@@ -32,6 +34,10 @@ pub enum PanelKind {
 }
 
 impl PanelKind {
+    pub fn graph(&self) -> Option<GraphKind> {
+        if let PanelKind::Graph(kind) = self { Some(*kind) } else { None }
+    }
+
     /// The panels that a picture of `history` has by default. With a height, those that are not
     /// about the partition's replicas and offsets are left out if there is no room for them.
     pub fn suited(history: &History) -> Vec<PanelKind> {

@@ -6,9 +6,9 @@ pub use groups::GroupReadout;
 pub(crate) use groups::{groups_at, total_lag};
 
 use crate::charts::content::segments::{band, first_gain};
-use crate::falls;
 use crate::shapes::Class;
 use highwater_protocol::{LeaderEpoch, NodeId, Offset, PartitionId, Time, order};
+use highwater_series::committed;
 use highwater_sim::{History, PartitionHistory, Process, ReplicaHistory, ReplicaState, Series};
 
 /// Everything that the panels show of one partition at one instant.
@@ -93,7 +93,7 @@ pub fn readout(history: &History, partition: PartitionId, time: Time) -> Option<
         log_start_offset: history.log_start(partition).and_then(|start| start.at(time)),
         last_stable_offset: history
             .last_stable(partition)
-            .and_then(|own| falls::drawn(found, own, time)),
+            .and_then(|own| committed::drawn(found, own, time)),
     })
 }
 
@@ -110,7 +110,7 @@ pub(crate) fn election(partition: &PartitionHistory, time: Time) -> Option<(Node
 pub(crate) fn high_watermark(partition: &PartitionHistory, time: Time) -> Option<Offset> {
     let marks = &partition.high_watermark;
     let since = marks.get(marks.count_until(time).checked_sub(1)?).0;
-    let mark = falls::drawn(partition, marks, time)?;
+    let mark = committed::drawn(partition, marks, time)?;
     let new_leaders_end = || {
         let (leader, elected) = election(partition, time).filter(|it| it.1 > since)?;
         let own = partition.replica(leader)?;

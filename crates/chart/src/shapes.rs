@@ -300,10 +300,16 @@ highwater_words::words! {
         /// Name at a line's end.
         EndName = "en",
         EndNameStrong = "ens",
-        Acknowledged = "ack",
-        Refused = "ref",
-        /// A bar that is longer than drawn.
-        Overflow = "ovf",
+        /// The lines of a further chart, by their place in it.
+        Graph1 = "s-1",
+        Graph2 = "s-2",
+        Graph3 = "s-3",
+        Graph4 = "s-4",
+        Graph5 = "s-5",
+        GraphLoss = "s-x",
+        /// What the script allows at most.
+        Limit = "lim",
+        LimitLabel = "limt",
         /// Time without an answer to a waiting producer.
         Waiting = "wait",
         WaitingLabel = "waitt",

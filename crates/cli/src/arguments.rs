@@ -149,6 +149,14 @@ pub(crate) struct Run {
     /// Show every event instead of the timeline
     #[arg(long)]
     pub all_facts: bool,
+    /// Time from one row of the CSV to the next, e.g. 500ms [default: 1s]. It adds the same values
+    /// to the JSON
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    pub every: Option<Time>,
+    /// Partition whose ISR, offsets and followers those values have, e.g. orders/0 [default: the
+    /// one that fared worst]
+    #[arg(long, value_name = "TOPIC/N")]
+    pub partition: Option<String>,
     /// Show the cluster at this time too, e.g. 12.5s
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub at: Option<Time>,
@@ -229,6 +237,8 @@ pub(crate) enum Format {
     Json,
     /// Each `expect` line as a test, for CI
     Junit,
+    /// The data of all charts, for a spreadsheet
+    Csv,
 }
 
 #[derive(Args, Debug)]
@@ -427,6 +437,10 @@ pub(crate) struct Render {
     /// e.g. orders/0,orders/1, or a whole topic
     #[arg(long, value_name = "TOPIC/N", value_delimiter = ',')]
     pub partition: Vec<String>,
+    /// Further charts, e.g. latency,UnderReplicatedPartitions, or `main` for none (docs/charts.md
+    /// lists them) [default: the one that shows the worst harm]
+    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = crate::render::graphs::name)]
+    pub charts: Vec<String>,
     /// Start of the picture, e.g. 5s
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub from: Option<Time>,

@@ -266,8 +266,10 @@ impl<W: Write> Work<'_, W> {
 fn charts(diagnosed: &Diagnosed, width: u32, language: Lang) -> (String, String) {
     let partition = first_partition(diagnosed.run.history());
     let options = Options { width, partition, language, ..Options::default() };
-    let extras = Extras { is_whole: true, ..Extras::default() };
-    let picture = Charts::diagnosed(diagnosed).draw(&options, &mut Cache::default(), extras);
+    let charts = Charts::diagnosed(diagnosed);
+    let extras =
+        Extras { is_whole: true, graphs: &charts.graphs.monitor.telling(), ..Extras::default() };
+    let picture = charts.draw(&options, &mut Cache::default(), extras);
     let sentence = diagnosed.assessment.first_line(language);
     (svg::render(&picture, svg::Theme::Auto), sentence)
 }

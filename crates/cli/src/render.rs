@@ -2,6 +2,7 @@
 
 mod card;
 pub(crate) mod carried;
+pub(crate) mod graphs;
 pub(crate) mod output;
 
 use crate::arguments::{Colours, Render, View};
@@ -21,6 +22,7 @@ use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::link::{self, Window};
 use highwater_scenario::wall::WallClock;
 use highwater_scenario::{Lang, Names};
+use highwater_series::Monitor;
 use highwater_sim::{PartitionHistory, Recording, Run};
 use output::{Format, Still};
 use std::io::Write;
@@ -34,6 +36,7 @@ pub(crate) fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer 
         && let Some(incident) = incident::read_if_logs(&options.file, lang)?
     {
         check_options(options, View::Charts, format)?;
+        graphs::refuse_for_logs(options)?;
         return incident::render(&incident, options, lang, out);
     }
     let source = source::read(&options.file, lang)?;
@@ -46,7 +49,9 @@ pub(crate) fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer 
     let clock = WallClock::of(&source.text);
     let wall = clock.as_ref().map(|clock| |time| clock.at(time));
     let wall = wall.as_ref().map(|wall| wall as &dyn Fn(Time) -> Time);
-    let extras = Extras { ghost: earlier.as_ref().map(Earlier::ghost), wall, ..Extras::default() };
+    let (graphs, in_link) = &graphs::chosen(options, &source, &analysis)?;
+    let ghost = earlier.as_ref().map(Earlier::ghost);
+    let extras = Extras { ghost, wall, graphs, ..Extras::default() };
     let picture = Options {
         width: width(options.width.unwrap_or(SLIDE_WIDTH))?,
         partition: partition(options.partition.first().map(String::as_str), run)?,
@@ -84,7 +89,8 @@ pub(crate) fn run(options: &Render, lang: Lang, out: &mut impl Write) -> Answer 
     } else {
         svg::with_origin(&plain(options, view, &analysis, &picture, extras)?, theme(options), lang)
     };
-    let shown = linked(run, time, named, options.partition.is_empty());
+    let mut shown = linked(run, time, named, options.partition.is_empty());
+    shown.charts.extend_from_slice(in_link);
     let window = picture.window.map(|(from, to)| Window { from, to }.to_string());
     let fragment = carried::fragment((&source, before.as_ref()), options.seed, &shown)?;
     let (svg, fragment) = (&svg, &(fragment + &window.unwrap_or_default()));
@@ -125,6 +131,10 @@ fn check_options(options: &Render, view: View, format: Format) -> Result<(), Fai
         _ if options.title.is_some() && !has_title => (
             "only a card, a slide or an animation takes a title",
             "add --view card, --view slide or --view animation",
+        ),
+        _ if !options.charts.is_empty() && !matches!(view, View::Charts | View::Card) => (
+            "only the charts and the card have room for further charts",
+            "use --view charts or --view card",
         ),
         _ if options.at.is_some() && !matches!(view, View::Cluster | View::Card) => (
             "only the cluster and the card are drawn at an instant",
@@ -168,6 +178,7 @@ fn plain(
         && options.window.is_none()
         && asked.seed.is_none()
         && extras.ghost.is_none()
+        && extras.graphs == Monitor::new(analysis).telling()
         && asked.theme == Colours::Auto;
     Ok(if is_usual { drawing } else { pictures::marked_as_custom(&drawing) })
 }

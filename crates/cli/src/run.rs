@@ -1,5 +1,6 @@
 //! `highwater run`: runs scripts and tells how they ended.
 
+mod series;
 pub(crate) mod untested;
 
 use crate::arguments::{self, Format};
@@ -25,10 +26,14 @@ use std::rc::Rc;
 
 /// Runs the scripts and writes what came of them. No if something that one expects is not so.
 pub(crate) fn run(options: &arguments::Run, lang: Lang, out: &mut impl Write) -> Answer {
+    series::check(options)?;
     match options.format() {
         Format::Junit => all_as_junit(options, lang, out),
-        Format::Json if options.files.len() > 1 => Err(Failure::new(
-            "`--format json` takes one script",
+        format @ (Format::Json | Format::Csv) if options.files.len() > 1 => Err(Failure::new(
+            format!(
+                "`--format {}` takes one script",
+                if format == Format::Csv { "csv" } else { "json" }
+            ),
             "run one FILE at a time, or use --format text or junit",
         )),
         _ => {
@@ -63,7 +68,10 @@ fn one(options: &arguments::Run, file: &str, lang: Lang, out: &mut impl Write) -
     if options.all_records {
         report = report.with_all_records(run, ledger);
     }
-    if options.format() == Format::Json {
+    if options.format() == Format::Csv {
+        out.write_all(series::csv(options, &analysis, lang)?.as_bytes())?;
+    } else if options.format() == Format::Json {
+        report.series = options.every.map(|_| series::report(options, &analysis)).transpose()?;
         json::write(&report, out)?;
     } else {
         let explain = |expect: &ExpectReport| explanation(&verdict, expect);

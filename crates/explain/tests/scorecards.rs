@@ -75,7 +75,7 @@ fn the_longest_wait_includes_the_outage_that_it_met() {
 at 20s pause consumer a for 8s\nrun 60s"
     ));
     let card = analysis.assessment.scorecards().get(Owner::Group, 0).unwrap();
-    let longest = card.end_to_end.values.iter().max().unwrap();
+    let longest = card.end_to_end.highest();
     assert!(longest.abs_diff(card.slow.delay.longest.0) < 50_000, "{longest} {:?}", card.slow);
 }
 
@@ -98,20 +98,21 @@ at 10s slow broker 1 <-> broker 2 latency=450ms\nrun 40s"
 
 #[test]
 fn a_long_run_has_no_larger_scorecards_and_keeps_its_spikes() {
-    for seconds in [30, 3_000] {
+    for seconds in [30, 7_200] {
         let analysis = finished(&format!(
             "{ORDERS}producer web acks=all rate=10/s\nconsumer audit
 at 10s pause broker 2 for 3s\nat 20s pause consumer audit\nrun {seconds}s"
         ));
         let cards = analysis.assessment.scorecards();
         let [web, audit] = [Owner::Producer, Owner::Consumer].map(|it| cards.get(it, 0).unwrap());
-        for timeline in [&web.latencies, &audit.end_to_end, &audit.lag] {
-            assert!((100..=STEPS_MAX).contains(&(timeline.values.len() as u64)));
+        let latencies = &analysis.ledger.producers[0].latencies;
+        for timeline in [latencies, &audit.end_to_end] {
+            assert_eq!(timeline.points().count() as u64, STEPS_MAX.min(seconds));
         }
-        let spike = web.latencies.values.iter().position(|it| *it == web.latency.max.0).unwrap();
-        assert_eq!(spike as u64, 13_010_000 / web.latencies.step().0);
+        let spike = latencies.points().find(|it| it.1 == Some(web.latency.max.0 as i64));
+        assert_eq!(spike.unwrap().0.0, 10_000_000);
         let read = analysis.run.history().consumers[0].read.last().unwrap() as u64;
-        assert_eq!(audit.lag.values.last(), Some(&(web.sent.acknowledged - read)));
+        assert_eq!(audit.unread, web.sent.acknowledged - read);
     }
 }
 

@@ -18,10 +18,10 @@ mod groups;
 pub mod guarantee;
 mod limits;
 mod luck;
-pub mod metrics;
 pub mod program;
 mod records;
 pub mod reference;
+mod series;
 pub mod service;
 mod transactions;
 mod verdict;
@@ -35,9 +35,9 @@ pub use comparison::ComparisonReport;
 pub use diagnostic::{DiagnosticReport, PresetReport};
 pub(crate) use groups::ConsumerGroupReport;
 pub(crate) use luck::LuckReport;
-pub use metrics::MetricReport;
 pub use records::{Answer, AvailabilityReport, Fate};
 pub(crate) use records::{ElectionReport, LatencyReport, RecordsReport};
+pub use series::{MetricReport, SeriesReport};
 pub(crate) use transactions::{OutputReport, TransactionResult, TransactionsReport};
 pub(crate) use verdict::{
     DivergenceReport, OutagesReport, PartsReport, RiskReport, UnfinishedReport,
@@ -135,6 +135,9 @@ pub struct Report {
     /// Sessions and controllers, only in versions with ZooKeeper.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub zookeeper: Option<ZooKeeperReport>,
+    /// With `--every TIME`: the lines of all charts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub series: Option<Vec<SeriesReport>>,
     /// With `--at TIME`: the cluster at that instant.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<StateReport>,
@@ -431,10 +434,11 @@ impl Report {
             restarts: changes::restarts(run, ledger, &names),
             expects,
             limits: limits::of(analysis),
-            metrics: metrics::metrics(plan, run, &names),
+            metrics: series::metrics(&highwater_series::metrics::all(plan, run), run, &names),
             trace_hash: trace_hash(run),
             events: run.events(),
             zookeeper: ZooKeeperReport::new(run.history()),
+            series: None,
             state: None,
             facts: None,
         }

@@ -4,17 +4,18 @@
 
 use expect_test::expect_file;
 use highwater_report::expect;
-use highwater_report::metrics::moved;
 use highwater_scenario::edit::set_release;
 use highwater_scenario::{Plan, compile, presets};
+use highwater_series::metrics;
 use highwater_sim::{Recording, Run};
 
 /// The values of a metric, by the end of its name.
 fn values(plan: &Plan, run: &Run, metric: &str) -> String {
     let (name, broker) = metric.split_once(" at ").unwrap_or((metric, ""));
     let broker = broker.strip_prefix("broker ").map(|id| id.parse::<u16>().expect("a broker"));
-    let found = moved(plan, run).into_iter().find(|timeline| {
-        timeline.metric.mbean().contains(&format!("name={name}"))
+    let found = metrics::all(plan, run).into_iter().find(|timeline| {
+        timeline.first_change().is_some()
+            && timeline.metric.mbean().contains(&format!("name={name}"))
             && timeline.broker.map(|broker| broker.0) == broker
     });
     let values = found.iter().flat_map(|timeline| timeline.values.iter());

@@ -1,10 +1,10 @@
 //! What the scenarios of `docs/protocol/scenarios.md` come to, to the record and the offset.
 
-use highwater_report::metrics::Metric;
 use highwater_scenario::ast::{Content, Era, Statement};
 use highwater_scenario::edit::set_release;
 use highwater_scenario::presets::{self, Preset};
 use highwater_scenario::{compile, parse};
+use highwater_series::metrics::Metric;
 
 fn expects(preset: &Preset, release: &str) -> Vec<String> {
     let plan = compile(&set_release(preset.script(), release)).plan.expect("presets compile");

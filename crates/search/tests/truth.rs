@@ -17,6 +17,7 @@ mod reasons;
 mod records;
 mod rows;
 mod scripts;
+mod series;
 mod story;
 mod subsets;
 mod unfinished;

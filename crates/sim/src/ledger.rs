@@ -52,7 +52,7 @@ pub(crate) use readings::Readings;
 pub use readings::{Move, Start};
 pub(crate) use reads::ConsumerLedger;
 pub(crate) use sums::{Answers, outcome};
-pub use timeline::{STEPS_MAX, Timeline};
+pub use timeline::{STEPS_MAX, Timeline, steps};
 pub use transactions::TransactionFate;
 
 use crate::outcome::RecordCounts;
@@ -92,8 +92,10 @@ pub struct ProducerLedger {
     pub runs: Vec<RecordRun>,
     pub counts: RecordCounts,
     pub latency: Latency,
-    /// In microseconds, the longest wait for an acknowledgement, by the time of that.
+    /// The waits for an acknowledgement.
     pub latencies: Timeline,
+    /// The waits of records that failed, or that were late and had no response by the end.
+    pub unacknowledged: Timeline,
     pub outages: Outages,
     /// The same with the series of short outages, which count as slowness.
     pub stalls: Outages,
@@ -441,11 +443,13 @@ impl Ledger {
             Availability::add(&mut partitions, &stalls, spec.config.acks == Acks::All);
             let (outages, delays) = writer.delays(&stalls).await;
             let counts = sums::counts(&pieces);
+            let unacknowledged = writer.unacknowledged();
             producers.push(ProducerLedger {
                 runs,
                 counts,
                 latency,
                 latencies,
+                unacknowledged,
                 outages,
                 stalls,
                 delays,

@@ -1,7 +1,13 @@
 // Reads a figure's attributes, and finds those that it can't read.
 
 export const PARTS = ["verdict", "stage", "controls"];
-export const PANELS = ["actions", "overview", "controllers", "leaders", "leader_count", "replicas", "isr", "offsets", "groups", "producers"];
+const PANELS = ["actions", "overview", "controllers", "leaders", "leader_count", "replicas", "isr", "offsets", "groups", "latency", "delay", "lag", "followers", "producers", "outages"];
+
+/**
+ * Whether a word of `show` names a large chart. Kafka's metrics begin with a capital.
+ * @param {string} word
+ */
+export const isPanel = (word) => PANELS.includes(word) || /^[A-Z]/.test(word);
 
 /** @param {string} words */
 export const split = (words) => words.split(/[\s,]+/).filter(Boolean);

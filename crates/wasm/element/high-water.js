@@ -3,7 +3,7 @@
 // All figures of a page share one engine, which is loaded when the first comes into view or is clicked, or for print.
 // There is no inline style or script, so it works with a strict content security policy.
 
-import { earlierBlock, instantIn, PANELS, PARTS, split } from "./attributes.js";
+import { earlierBlock, instantIn, isPanel, PARTS, split } from "./attributes.js";
 import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
 import { Control, CONTROL_STYLE } from "./control.js";
 import { engine, sandboxModule } from "./engine.js";
@@ -315,7 +315,7 @@ class HighWater extends HTMLElement {
   }
 
   get #hasTimeline() {
-    return this.#shown.includes("timeline") && !PANELS.some((panel) => this.#shown.includes(panel));
+    return this.#shown.includes("timeline") && !this.#shown.some(isPanel);
   }
 
   /** Tells the run what the figure shows. Returns the instant that shows most; nothing if the script has no topic. */
@@ -517,7 +517,7 @@ class HighWater extends HTMLElement {
     this.#part("a").hidden = (this.getAttribute("playground") ?? playground) === undefined || this.#panes !== undefined;
     this.#compare();
     this.#tour.connect(shown.includes("controls") ? run : undefined, this.#language);
-    const panels = PANELS.filter((panel) => shown.includes(panel));
+    const panels = shown.filter((word) => isPanel(word) && !this.#engine.figureIgnored("show", word));
     chart.hidden = !isSmall && !panels.length;
     const width = this.#part("#timed").clientWidth;
     const keepsHeight = (this.#width ?? width) === width && !stage.hidden;

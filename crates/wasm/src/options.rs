@@ -17,6 +17,7 @@ use highwater_chart::{Options, PanelKind, ReplicaReadout, Theme, band_name, firs
 use highwater_protocol::{PartitionId, Time};
 use highwater_scenario::Lang;
 use highwater_scenario::Names;
+use highwater_series::GraphKind;
 use highwater_sim::Run;
 use highwater_words::texts;
 use serde::{Deserialize, Serialize};
@@ -214,38 +215,60 @@ impl Words {
     }
 }
 
-/// One of the charts.
-#[derive(Clone, Copy, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub enum Panel {
-    Actions,
-    Overview,
-    Controllers,
-    Leaders,
-    LeaderCount,
-    Replicas,
-    Isr,
-    Offsets,
-    Groups,
-    Producers,
+/// One of the charts, by its name.
+#[derive(Deserialize)]
+#[serde(transparent)]
+pub struct Panel(String);
+
+impl Panel {
+    fn all() -> impl Iterator<Item = (&'static str, PanelKind)> {
+        const MAIN: [(&str, PanelKind); 9] = [
+            ("actions", PanelKind::Actions),
+            ("overview", PanelKind::Overview),
+            ("controllers", PanelKind::Controllers),
+            ("leaders", PanelKind::Leaders),
+            ("leader_count", PanelKind::LeaderCount),
+            ("replicas", PanelKind::Replicas),
+            ("isr", PanelKind::Isr),
+            ("offsets", PanelKind::Offsets),
+            ("groups", PanelKind::Groups),
+        ];
+        MAIN.into_iter().chain(GraphKind::further().map(|it| (it.word(), PanelKind::Graph(it))))
+    }
+
+    fn kind(Panel(name): &Panel) -> Result<PanelKind, Refusal> {
+        let found = Panel::all().find(|(known, _)| known == name);
+        found.map(|(_, kind)| kind).ok_or_else(|| {
+            let all = Vec::from_iter(Panel::all().map(|(name, _)| name)).join("\", \"");
+            Refusal::option(format!("`panels` must be one of \"{all}\", not \"{name}\""))
+        })
+    }
 }
 
-impl From<Panel> for PanelKind {
-    fn from(panel: Panel) -> PanelKind {
-        match panel {
-            Panel::Actions => PanelKind::Actions,
-            Panel::Overview => PanelKind::Overview,
-            Panel::Controllers => PanelKind::Controllers,
-            Panel::Leaders => PanelKind::Leaders,
-            Panel::LeaderCount => PanelKind::LeaderCount,
-            Panel::Replicas => PanelKind::Replicas,
-            Panel::Isr => PanelKind::Isr,
-            Panel::Offsets => PanelKind::Offsets,
-            Panel::Groups => PanelKind::Groups,
-            Panel::Producers => PanelKind::Producers,
-        }
+#[cfg(feature = "schema")]
+impl schemars::JsonSchema for Panel {
+    fn schema_name() -> std::borrow::Cow<'static, str> {
+        "Panel".into()
     }
+
+    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
+        let names = Vec::from_iter(Panel::all().map(|(name, _)| name));
+        let about = "One of the charts.";
+        schemars::json_schema!({ "description": about, "type": "string", "enum": names })
+    }
+}
+
+/// Options of `Simulation.series` and `Simulation.csv`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct SeriesOptions {
+    /// Time from one value to the next; by default a second.
+    pub every_us: Option<u64>,
+    /// Whose ISR, offsets and followers, such as `orders/0`; by default the one that fared worst.
+    pub partition: Option<String>,
+    /// Of the CSV's headings. BCP 47: `en`, `zh-Hans`, `zh-Hant`.
+    pub lang: Option<String>,
 }
 
 /// The colours of a picture: `auto` follows the reader's system.
@@ -332,7 +355,7 @@ impl SvgOptions {
             partition,
             window: window.then_some((from, to)),
             language: language(self.lang.as_deref()),
-            panels: self.panels.into_iter().map(PanelKind::from).collect(),
+            panels: self.panels.iter().map(Panel::kind).collect::<Result<_, _>>()?,
             id: self.id.unwrap_or(defaults.id),
             ..Options::default()
         };

@@ -11,8 +11,8 @@ use crate::options::{
 use crate::refusal::Refusal;
 use crate::{argument, to_js};
 use highwater_chart::{
-    Cache, Charts, ClusterPicture, Extras, Figure, Focus, Ghost, Options, Parts, Selection,
-    SpaceTime, Theme, first_partition, readout, svg,
+    Cache, Charts, ClusterPicture, Extras, Figure, Focus, Ghost, Options, PanelKind, Parts,
+    Selection, SpaceTime, Theme, first_partition, readout, svg,
 };
 use highwater_explain::Diagnosed;
 use highwater_explain::contrast::Contrast;
@@ -176,7 +176,8 @@ impl Simulation {
         let earlier = self.earlier.as_ref();
         let ghost =
             earlier.map(|(charts, [before, after])| Ghost { charts, headings: [before, after] });
-        let extras = Extras { has_clock, ghost, is_whole: charts_all, ..Extras::default() };
+        let graphs = &Vec::from_iter(picture_options.panels.iter().filter_map(PanelKind::graph));
+        let extras = Extras { has_clock, ghost, graphs, is_whole: charts_all, ..Extras::default() };
         let picture = charts.draw(&picture_options, &mut self.cache, extras);
         let drawn = svg::render(&picture, theme);
         Ok(with_stop(drawn))

@@ -51,7 +51,7 @@ page-tab-events = Events
 page-tab-why-help = each step and its causes
 page-tab-logs-help = of every replica
 page-tab-requests-help = who sent what
-page-tab-controller-help = epochs, metrics
+page-tab-controller-help = epochs
 page-tab-events-help = search; charts as a table
 page-tab-records-help = lost, late, refused
 page-tab-compare-help = with Raft, primary/backup
@@ -737,17 +737,9 @@ page-messages = Requests and responses around this time
 page-messages-window = Window
 page-messages-routine = Show heartbeats and idle fetches
 page-messages-many = { $count } messages are too many to draw. Choose a shorter window.
-page-metrics = Kafka's metrics at this time
-page-metrics-help = as Kafka reports them over JMX
 page-metrics-none = No Kafka metric changed in this run.
-page-metrics-node = where
-page-metrics-value = value
-page-metrics-since = since
-page-metrics-next = next
 # $value, $time
 page-metrics-at = { $value } at { $time }
-page-metrics-marks = events so far
-page-metrics-start = the start
 page-advice = What would have helped
 page-advice-ask = What would have helped?
 page-advice-more = All fixes
@@ -3145,8 +3137,6 @@ chart-some-of-them = some: { $state }
 chart-many-changes = many changes
 chart-often-short = often too small
 chart-many-transactions = short transactions
-chart-producers = Producers, records/s
-chart-producers-more = { $count } more not shown
 chart-brokers = { $count } brokers
 chart-broker = broker { $id }
 chart-epoch = epoch { $epoch }
@@ -3293,10 +3283,66 @@ chart-mark-reordered = { $count } out of order
 ## Charts: producers
 
 chart-acknowledged = acknowledged
-chart-acknowledged-short = ack
-chart-refused = refused
-chart-refused-short = ref
-chart-waiting = no response
+
+## Further charts
+
+graph-add = Chart
+graph-remove = Remove this chart
+graph-save = Save as CSV
+graph-all = All charts and metrics
+graph-changed = Kafka's metrics that changed
+graph-unchanged = Kafka's metrics that didn't change
+# $name, $time
+graph-changes-at = { $name }, first at { $time }
+graph-time = time
+graph-more = { $count } more in the CSV
+# $chart, $line, $lowest, $highest
+graph-described = { $chart }, { $line }: from { $lowest } to { $highest }.
+# $client, $bound
+graph-limit = limit of { $client }: { $bound }
+# $client, $bound
+graph-p99-limit = p99 limit of { $client }: { $bound }
+graph-latency = Write latency
+graph-latency-remark = the slowest record, by when it was sent
+graph-unacknowledged = { $producer }, not acknowledged
+graph-delay = End-to-end delay
+graph-delay-remark = from sending to reading, by when it was sent
+graph-lag = Lag of groups
+graph-lag-remark = high watermark less committed offset
+graph-follower-lag = Lag of followers
+graph-follower-lag-remark = records behind the leader
+graph-records = Records a second
+graph-records-remark = lost ones by when they were sent
+graph-sent = sent
+graph-failed = failed
+graph-lost = lost
+graph-outages = Outages
+graph-outages-remark = each as high as it is long
+graph-all-brokers = all brokers
+graph-controller = controller
+graph-under-replicated = Under-replicated partitions
+graph-under-min-isr = Partitions below the minimum ISR
+graph-at-min-isr = Partitions at the minimum ISR
+graph-replicas = Replicas stored
+graph-isr-shrinks = ISR shrinks by leaders
+graph-isr-expands = ISR expansions
+graph-failed-isr-updates = Failed changes of the ISR
+graph-max-lag = Lag at a follower's last fetch
+graph-sessions-lost = Expired ZooKeeper sessions
+graph-idle-handlers = Idle request handlers
+graph-queued-requests = Queued requests
+graph-produce-queue-time = Time of writes in the queue
+graph-produce-local-time = Time of writes at the leader
+graph-fetch-queue-time = Time of followers' fetches in the queue
+graph-offline-replicas = Offline replicas
+graph-offline-dirs = Offline log directories
+graph-offline = Partitions without a leader
+graph-imbalance = Partitions without their preferred leader
+graph-active-controller = Active controllers
+graph-fenced-brokers = Fenced brokers
+graph-active-brokers = Active brokers
+graph-unclean-elections = Unclean elections
+graph-eligible-elections = Elections from the ELR
 
 ## Charts: messages between nodes
 
@@ -3431,10 +3477,6 @@ legend-health-stalled = the high watermark is stuck, or too few replicas are in 
 legend-health-reduced = writes succeed, but not every replica is in sync
 legend-overview-heading = Overview: each row shows the worst of its partitions
 legend-chosen = the row of the partition whose charts are shown
-legend-producers-heading = Producers
-legend-acknowledged = records acknowledged
-legend-refused = records refused, or given up after a timeout
-legend-overflow = more than the bar can show
 legend-waiting = records wait for a response
 legend-partitions-heading = Many partitions
 legend-preferred = the leader is the preferred leader

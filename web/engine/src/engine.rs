@@ -17,7 +17,6 @@ mod legend;
 mod lessons;
 mod losses;
 mod messages;
-mod metrics;
 mod no_effect;
 mod ordinary;
 mod presets;

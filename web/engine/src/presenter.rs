@@ -29,6 +29,7 @@ use crate::msg::{FlowShown, Overlay};
 use crate::state::State;
 use crate::view::{Query, View};
 use highwater_protocol::{PartitionId, Time};
+use highwater_series::GraphKind;
 use highwater_sim::ClusterView;
 use std::any::Any;
 
@@ -71,6 +72,7 @@ struct Snapshot<'a> {
     time: Time,
     /// The first and the last instant that the charts show.
     window: (Time, Time),
+    graphs: &'a [GraphKind],
     lang: Lang,
     x: &'static Texts,
 }
@@ -182,6 +184,7 @@ impl State {
         let window = self.window();
         let beside = self.before.contrasted.as_deref();
         let ghost = beside.map(|it| it.number);
+        let graphs = self.graphs();
         let now = Snapshot {
             done,
             beside,
@@ -192,12 +195,14 @@ impl State {
             editable: (self.has_controls() && !self.embed).then_some(&*self.script),
             time,
             window,
+            graphs: &graphs,
             lang,
             x: i18n::texts(lang),
         };
         let run = (done.clone(), partition, lang);
         let cluster = (run.clone(), view.clone());
         let shape = (now.is_whole, now.has_controls, ghost);
+        let charted = (window, shape, graphs.clone());
         let with_causes = (run.clone(), done.has_causes());
         // These texts offer the settings that the script has.
         let told = (with_causes.clone(), now.editable.map(|_| self.script.clone()));
@@ -211,7 +216,7 @@ impl State {
             Query::BeforeAfter => {
                 memo.view((ghost, self.before.is_pinned, lang), || self.before_after())
             }
-            Query::Charts(size) => memo.view((with_causes, window, shape), || now.charts(*size)),
+            Query::Charts(size) => memo.view((with_causes, charted), || now.charts(*size)),
             Query::ChartsTable => memo.view(run, || now.charts_table()),
             Query::Clients => memo.view(cluster, || now.clients()),
             Query::Comparison => memo.view((run, compared.shown()), || self.comparison(&now)),
@@ -247,7 +252,6 @@ impl State {
             }
             Query::Marks(width) => memo.view((run, window), || now.marks(*width)),
             Query::Messages(options) => memo.view((run, time), || now.messages(options)),
-            Query::Metrics => memo.view((run, time), || View::Metrics(done.readings(time, lang))),
             Query::Network => memo.view(cluster, || now.network()),
             Query::Overview(words, turned) => memo.view(cluster, || now.overview(words, *turned)),
             Query::Partitions(words) => memo.view(run, || now.partitions(words)),
@@ -265,7 +269,7 @@ impl State {
             }
             Query::Guarantees => memo.view(run, || View::Guarantees(done.guarantees(lang))),
             Query::Readout(size, at) => {
-                memo.view((with_causes, time, window, shape), || now.readout(*size, *at))
+                memo.view((with_causes, time, charted), || now.readout(*size, *at))
             }
             Query::Records => memo.view((run, self.records), || now.records(self.records)),
             Query::Stage(width) => {
@@ -279,9 +283,7 @@ impl State {
                 })
             }
             Query::State => memo.view((run, time), || now.state()),
-            Query::Values(size) => {
-                memo.view((with_causes, time, window, shape), || now.values(*size))
-            }
+            Query::Values(size) => memo.view((with_causes, time, charted), || now.values(*size)),
             Query::Verdict => {
                 let offered = self.offered(done);
                 memo.view((told, offered.clone()), || now.verdict(offered))

@@ -12,6 +12,7 @@ mod comparing;
 mod deciding;
 mod draft;
 mod faults;
+mod graphs;
 mod guard;
 mod keeping;
 mod lessons;
@@ -98,6 +99,8 @@ pub struct State {
     pub time: Time,
     /// The stretch of time that the reader has zoomed to. The instant shown is within it.
     window: Option<Window>,
+    /// The further charts, if the reader or a link has chosen.
+    chosen_graphs: Option<Vec<highwater_series::GraphKind>>,
     /// What to show when the next run is done, instead of staying where the page is.
     arrival: Option<Arrival>,
     /// The link to the script as it was when last asked for, without anything to look at.
@@ -386,6 +389,8 @@ impl State {
                 self.close_lost_menu();
                 self.change_window(change);
             }
+            Msg::ToggleGraph(name) => self.toggle_graph(&name),
+            Msg::SaveCsv(name) => self.save_csv(&name).unwrap_or_default(),
             Msg::Step(step) => self.step(step),
             Msg::TogglePlay if self.is_receiving() => self.go_on_tour(),
             Msg::TogglePlay => self.toggle_play(),

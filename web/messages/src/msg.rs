@@ -138,6 +138,10 @@ pub enum Msg {
     ShowStory(bool),
     /// Show another stretch of time.
     Window(WindowChange),
+    /// Add the further chart of this name, or remove it.
+    ToggleGraph(String),
+    /// Save the data of the chart of this name, or of `all`.
+    SaveCsv(String),
     /// Show an instant relative to the one shown.
     Step(Step),
     TogglePlay,
@@ -369,8 +373,8 @@ pub enum Effect {
     SavePage(Scenario, String),
     /// Make this change to the stored scripts; hand [`Own::Stored`] back if it cannot be stored.
     Store(Change),
-    /// Save this script as a file of this name.
-    SaveScript(String, String),
+    /// Save this text as a file of this name.
+    SaveText(String, String),
     /// Until the next fragment is set, a reload opens the stored script instead.
     OutdateFragment,
     /// Keep a choice under this key, empty to forget it.
@@ -491,6 +495,7 @@ pub enum Overlay {
     Losses,
     More,
     Speed,
+    Graphs,
     Sweep,
     /// The list of views, above the one that is open.
     Tabs,
@@ -536,6 +541,7 @@ impl Msg {
                 | Msg::AddMember(_)
                 | Msg::Build(_)
                 | Msg::KeepGoing
+                | Msg::ToggleGraph(_)
                 | Msg::RunOn
                 | Msg::TryUnlucky
                 | Msg::Correct(_)

@@ -83,7 +83,6 @@ pub enum Query {
     Story,
     /// The messages around the instant shown.
     Messages(MessageOptions),
-    Metrics,
     Network,
     /// The partitions with these words in their names. The reader can have chosen a page of the
     /// list; it counts only while the same partition is shown.
@@ -167,7 +166,6 @@ pub enum View {
     Marks(Vec<Mark>),
     Story(Narration),
     Messages(Messages),
-    Metrics(Vec<Metric>),
     Network(Network),
     Overview(Overview),
     Outline(Outline),

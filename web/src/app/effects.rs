@@ -70,7 +70,7 @@ impl Browser {
                 on.emit(Msg::Saved(Share::Page, saved));
             }),
             Effect::Store(change) => self.keep(change),
-            Effect::SaveScript(text, name) => save_script(text, &name, &on),
+            Effect::SaveText(text, name) => save_text(text, &name, &on),
             Effect::SaveChoice(key, value) if value.is_empty() => storage::forget(&key),
             Effect::SaveChoice(key, value) if key == storage::LESSONS => {
                 self.tell_if_stored(None, storage::save(&key, &value));
@@ -174,7 +174,7 @@ fn dress(Appearance { lang, theme, shortcuts, .. }: Appearance) {
 }
 
 /// Where the page may not save files, it shows the script to be copied by hand.
-fn save_script(text: String, name: &str, on: &Callback<Msg>) {
+fn save_text(text: String, name: &str, on: &Callback<Msg>) {
     let encoded = String::from(js_sys::encode_uri_component(&text));
     // With a type of text, browsers would add `.txt` to the name.
     if !picture::save(&format!("data:application/octet-stream,{encoded}"), name) {

@@ -6,8 +6,8 @@ use crate::components::tree::TreeMenu;
 use crate::components::{
     cards::*, charts::Charts, charts::ChartsSoFar, charts::TablePanel, compare::ComparePanel,
     details::Details, dialogs::*, editor::Editor, editor::Port, empty::Empty, events::Events,
-    flow::Flow, header::*, lesson::LessonPanel, messages::MessagesPanel, metrics::MetricsPanel,
-    more, overview_card::OverviewCard, problems::*, records::RecordsPanel, reference::Reference,
+    flow::Flow, header::*, lesson::LessonPanel, messages::MessagesPanel, more,
+    overview_card::OverviewCard, problems::*, records::RecordsPanel, reference::Reference,
     settings::Settings, splitter::Pane, splitter::Splitter, stage::Stage, story::Story,
     transport::Transport, verdict::VerdictPanel, views, why_card::WhyCard,
     workspace::WorkspacePanel,
@@ -231,7 +231,6 @@ impl Layout<'_> {
                     <ControllerCard />
                     <ClientsCard />
                     <OverviewCard />
-                    <MetricsPanel />
                 </>
             },
             Tab::Events => html! {

@@ -1,6 +1,7 @@
 //! The charts, and what lies over them: the handles of faults, the clock and its slider.
 
 mod clock;
+mod graphs;
 mod overview;
 mod readout;
 pub(super) mod size;
@@ -79,16 +80,22 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
     });
     let pill = drawing.map(|it| Pill::new(it, props.time, props.clock.as_deref()));
     let clock = drawing.zip(pill.as_ref()).map(|(it, pill)| pill.draw(it, props.time));
+    let further = drawing.map_or(&[][..], |it| &it.graphs);
+    let scrolls = (!further.is_empty()).then_some("scrolls");
+    let class = classes!("charts", ui.stale.then_some("stale"), scrolls);
     let canvas = field.canvas.clone();
     use_effect(move || {
         pill.and_then(|pill| pill.make_room(&canvas));
     });
     html! {
-        <section class={classes!("charts", ui.stale.then_some("stale"))} aria-label={x.charts}
+        <section {class} aria-label={x.charts}
             style={drawing.map(axis_style)} data-testid="charts"
             data-partition={drawing.map(|it| it.partition.clone())}
             data-from-us={window.map(|it| it.0.0.to_string())}
             data-to-us={window.map(|it| it.1.0.to_string())}>
+            if !props.is_fixed && !ui.embed {
+                { graphs::add(&ui, props.overlay == Some(Overlay::Graphs)) }
+            }
             <div class="plot" onpointerdown={field.pointer(Step::Down)}
                 onpointermove={field.pointer(Step::Move)} onpointerup={field.pointer(Step::Up)}
                 onpointercancel={field.pointer(Step::Cancel)} onpointerleave={field.leave()}
@@ -101,6 +108,7 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
                         { overview::rows(&ui, drawing, x) }
                         <div>{ for drawing.zooms.iter().map(|zoom| loss(&ui, props, zoom)) }</div>
                         <div>{ super::term::over(&drawing.terms) }</div>
+                        <div>{ for further.iter().map(|it| graphs::buttons(&ui, it)) }</div>
                         <Values {size} />
                         { clock }
                         if let Some(read) = read { { readout(drawing, read, y, x) } }
@@ -156,6 +164,7 @@ fn timeline(props: &ChartsProps, drawing: &Drawing) -> Html {
 /// Whether a control takes drags and double clicks too. The label of a loss only takes a click.
 fn takes_gestures(event: &Event) -> bool {
     dom::is_within(event, CONTROLS) && !dom::is_within(event, ".canvas")
+        || dom::is_within(event, ".graph")
 }
 
 fn drawing(view: &View) -> Option<&Drawing> {
@@ -169,7 +178,9 @@ fn drawing(view: &View) -> Option<&Drawing> {
 fn axis_style(drawing: &Drawing) -> String {
     let percent = |pixels: f64| Num(pixels / drawing.width * 100.0);
     let (left, right) = (percent(drawing.axis.x0), percent(drawing.width - drawing.axis.x1));
-    format!("--left:{left:.3}%;--right:{right:.3}%;--axis:{}px", Num(drawing.axis_y))
+    let main = drawing.graphs.first().map_or(drawing.height, |first| first.place[1].into());
+    let (axis, more) = (Num(drawing.axis_y), Num(drawing.height - main));
+    format!("--left:{left:.3}%;--right:{right:.3}%;--axis:{axis}px;--more:{more}px")
 }
 
 /// The field with the picture, as its handlers know it.

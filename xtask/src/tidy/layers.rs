@@ -5,8 +5,15 @@ use super::files::File;
 
 const EXPLAIN: &str = "crates/explain/src/";
 /// The code that words or draws a run.
-const VIEWS: [&str; 6] =
-    ["crates/chart/", "crates/cli/", "crates/lesson/", "crates/report/", "crates/wasm/", "web/"];
+const VIEWS: [&str; 7] = [
+    "crates/chart/",
+    "crates/cli/",
+    "crates/lesson/",
+    "crates/report/",
+    "crates/series/",
+    "crates/wasm/",
+    "web/",
+];
 const MEASUREMENTS: [&str; 4] = [".ledger()", ".ledger_", "Harms::new(", "harms::of("];
 
 pub(crate) fn problems(files: &[File]) -> Vec<Problem> {

@@ -14,12 +14,13 @@ const ALLOWED: &[(&str, &str)] = &[
     ("scenario", "words protocol sim"),
     // Its tests run the scripts that it writes.
     ("import", "words protocol sim scenario"),
-    ("search", "words protocol sim trials scenario explain report"),
+    ("search", "words protocol sim trials scenario explain series report"),
     ("explain", "words protocol sim trials scenario"),
     ("compare", "words protocol sim scenario"),
-    ("report", "protocol sim scenario compare explain"),
+    ("series", "words protocol sim scenario explain"),
+    ("report", "protocol sim scenario compare explain series"),
     ("lesson", "words protocol sim scenario explain report"),
-    ("chart", "words protocol sim scenario compare explain"),
+    ("chart", "words protocol sim scenario compare explain series"),
     ("image", "scenario"),
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),
@@ -29,18 +30,19 @@ const ALLOWED: &[(&str, &str)] = &[
     (
         "wasm",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident",
+         lookup incident series",
     ),
     // The tests of `cli` write the TypeScript types of `wasm`.
     (
         "cli",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident conformance live wasm trials image",
+         lookup incident conformance live wasm trials image series",
     ),
     ("web-messages", "words protocol scenario explain lesson chart"),
     (
         "web-engine",
-        "words protocol sim scenario search compare explain report lesson chart web-messages",
+        "words protocol sim scenario search compare explain report lesson chart web-messages \
+         series",
     ),
     ("web-readers", "words protocol scenario import chart image lookup incident web-messages"),
     ("web", "words protocol web-messages"),

@@ -40,7 +40,7 @@ impl Card<'_> {
         let left = MARGIN / 2.0;
         let top = bottom + 4.0;
         let options = self.chart_options(WIDTH - 2.0 * left, HEIGHT - 8.0 - top);
-        let extras = Extras { fits: true, is_whole: focus.is_whole, ..self.extras };
+        let extras = Extras { fits: true, is_whole: focus.is_whole, graphs: &[], ..self.extras };
         let charts = self.charts.draw(&options, &mut Cache::default(), extras);
         let body = placed(left, top, &svg::render(&charts, self.fixed_theme()));
         let sheet = Sheet { size: (WIDTH, HEIGHT), description: charts.description, heading, body };

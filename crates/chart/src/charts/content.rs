@@ -11,7 +11,6 @@ pub(super) mod readers;
 pub(super) mod replicas;
 pub(crate) mod segments;
 
-use super::draw::producers;
 use super::model::{Lane, Plot, Row, Subject, Title, Value};
 use crate::claims::Labeler;
 use crate::frame::Frame;
@@ -31,7 +30,7 @@ pub(super) enum Squeeze {
     /// Equal lanes merge, and there are fewer of partitions and clients.
     Merged,
     Tight,
-    /// Leaders and producers go.
+    /// Leaders go.
     NoExtras,
     /// The ISR's step plot replaces the brokers' lanes.
     NoBrokers,
@@ -129,9 +128,6 @@ impl<'a> Content<'a> {
         // Without rows for titles, a second ISR is known by the plot below it.
         if let ([_, Row::Isr(_), Row::Isr(_), _, _, _, _], Squeeze::Low) = (&rows[..], squeeze) {
             rows[2..6].rotate_left(1);
-        }
-        if shows(PanelKind::Producers, Squeeze::NoExtras) {
-            rows.extend(producers::chart(frame));
         }
         if self.has(PanelKind::Actions) && (frame.extras.has_clock || faults::exist(frame)) {
             rows.insert(rows.len().min(1), Row::Faults);

@@ -1,6 +1,7 @@
 //! A picture in words, for those who cannot see it.
 
 use super::content::readers;
+use super::graphs::value_text;
 use crate::frame::Frame;
 use crate::program::commits;
 use crate::readout::{groups_at, leaderships};
@@ -72,6 +73,17 @@ impl Frame<'_> {
             sentences.push(words.desc_producer(&name, &acknowledged, &refused));
         }
         sentences.extend(self.about_program(partition.partition));
+        for graph in &self.overlay.graphs {
+            let title = graph.kind.title(self.options.language);
+            for (line, pyramid) in graph.prepared.lines() {
+                let Some((low, high)) = pyramid.extent(&line.values, self.window()) else {
+                    continue;
+                };
+                let [low, high] = [low, high].map(|it| value_text(graph.kind.unit(), it));
+                let graph = highwater_words::graph(self.options.language);
+                sentences.push(graph.described(title, &line.name, &low, &high));
+            }
+        }
         sentences.join(" ")
     }
 

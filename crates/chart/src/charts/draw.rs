@@ -1,13 +1,13 @@
 //! From rows to shapes. Each label has its place, and is the longest of its texts that fits there.
 
 pub(crate) mod faults;
+pub(super) mod graph;
 mod isr;
 mod labels;
 pub(super) mod lanes;
 mod phases;
 mod plot;
 mod points;
-pub(super) mod producers;
 pub(super) mod titles;
 
 use super::model::{Plot, Row};
@@ -44,7 +44,6 @@ pub(super) fn row(frame: &mut Frame, row: &Row, rect: Rect, plots: &[Plot], is_l
                 None => plot::draw(frame, own, rect, plots, is_low),
             }
         }
-        Row::Producers => producers::draw(frame, rect),
     }
 }
 

@@ -1,7 +1,7 @@
 //! Where the rows of the charts go. Lanes and titles have fixed heights, and plots get the rest.
 
 use super::content::{Content, Squeeze};
-use super::draw::{self, faults, producers, titles};
+use super::draw::{self, faults, titles};
 use super::model::{Isr, Lane, Plot, Row};
 use super::overlay::Overlay;
 use crate::frame::{AXIS_HEIGHT, Frame, MARGIN};
@@ -10,6 +10,7 @@ use crate::look::{CHART_GAP, LANE, LANE_TIGHT, LINE, SMALL};
 use crate::options::PanelKind;
 use crate::shapes::{Chart, Class, Panel, Rect, Shape};
 use highwater_words::count;
+use std::mem::take;
 
 /// Each step, and the height that a plot must get for it to be enough.
 const STEPS: [(Squeeze, f64); 9] = [
@@ -54,13 +55,21 @@ impl Frame<'_> {
             y += height;
         }
         let wanted = self.options.height_wanted.map_or(0.0, f64::from);
-        self.picture.lay_ground((y + AXIS_HEIGHT).max(wanted));
-        self.picture.push(Class::Axis, Shape::Line(vec![(axis.x0, y), (axis.x1, y)]));
-        self.time_labels(y + 17.0);
+        let main_height = (y + AXIS_HEIGHT).max(wanted);
+        let has_two_axes = self.extras.scrolls && !self.graphs.is_empty();
+        let bottom = draw::graph::all(self, if has_two_axes { main_height } else { y }, plots);
+        let graphs = (take(&mut self.picture.items), take(&mut self.picture.panels));
+        self.picture.lay_ground((bottom + AXIS_HEIGHT).max(wanted));
+        for y in has_two_axes.then_some(y).into_iter().chain([bottom]) {
+            self.picture.push(Class::Axis, Shape::Line(vec![(axis.x0, y), (axis.x1, y)]));
+            self.time_labels(y + 17.0);
+        }
         for (row, rect) in placed {
             self.enter(row, rect);
             draw::row(self, row, rect, plots, squeeze >= Squeeze::Low);
         }
+        self.picture.items.extend(graphs.0);
+        self.picture.panels.extend(graphs.1);
         self.picture.description = self.description();
     }
 
@@ -78,9 +87,7 @@ impl Frame<'_> {
         let mut found = (Vec::new(), Squeeze::None, 0.0);
         for (squeeze, least) in STEPS {
             let mut rows = content.rows(self, squeeze);
-            if squeeze >= Squeeze::Low
-                && rows.iter().any(|row| matches!(row, Row::Lane(_) | Row::Producers))
-            {
+            if squeeze >= Squeeze::Low && rows.iter().any(|row| matches!(row, Row::Lane(_))) {
                 break;
             }
             if self.is_narrow() && squeeze < Squeeze::Low {
@@ -100,7 +107,7 @@ impl Frame<'_> {
         let limit =
             self.options.height_wanted.filter(|_| self.extras.fits).map_or(f64::MAX, f64::from);
         while match found.0.last() {
-            Some(Row::Lane(_) | Row::Producers) => self.fixed_height(&found.0, found.1) > limit,
+            Some(Row::Lane(_)) => self.fixed_height(&found.0, found.1) > limit,
             last => matches!(last, Some(Row::Title(_))),
         } {
             found.0.pop();
@@ -130,7 +137,6 @@ impl Frame<'_> {
             Row::Isr(_) => LANE_TIGHT + if is_tight { 17.0 } else { 26.0 },
             Row::LineNames(_) => LINE,
             Row::Plot(_) => 0.0,
-            Row::Producers => producers::height(self),
         }
     }
 
@@ -156,7 +162,6 @@ impl Frame<'_> {
                 let own = if is_stacked { name(&plot.subject.headings) } else { 0.0 };
                 text_width(&count(greatest), SMALL, false).max(own)
             }
-            Row::Producers => 54.0,
             _ => 0.0,
         });
         (widths.fold(least, f64::max) + 8.0).ceil()
@@ -182,7 +187,6 @@ impl Frame<'_> {
             Row::Lane(lane) => (lane.kind, Some(&lane.ids)),
             Row::Isr(_) => (PanelKind::Isr, None),
             Row::Plot(_) => (PanelKind::Offsets, None),
-            Row::Producers => (PanelKind::Producers, None),
         };
         let rows = ids.into_iter().flatten().map(|id| (*id, draw::lanes::inner(rect)));
         match self.picture.panels.last_mut().filter(|it| it.kind == kind && ids.is_some()) {

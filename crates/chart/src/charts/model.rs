@@ -2,7 +2,6 @@
 
 use crate::account::{Account, PartitionAccount, Records};
 use crate::claims::{Fall, Labeler, Members, Statement};
-use crate::falls;
 use crate::frame::Frame;
 use crate::look::Tone;
 use crate::names::Names;
@@ -11,6 +10,7 @@ use crate::pyramid::SeriesKey;
 use crate::shapes::Class;
 use crate::terms::Term;
 use highwater_protocol::{Offset, PartitionId, Time, order};
+use highwater_series::committed;
 use highwater_sim::ledger::Interval;
 use highwater_sim::{PartitionHistory, Series};
 use highwater_words::Wordings;
@@ -53,7 +53,6 @@ pub(super) enum Row<'a> {
     /// The names of a plot's lines, where they fit neither in the margin nor beside the title.
     LineNames(&'a Plot<'a>),
     Plot(&'a Plot<'a>),
-    Producers,
 }
 
 #[derive(Default)]
@@ -168,7 +167,7 @@ pub(super) struct Line<'a> {
     pub note: String,
     /// Ascending and apart.
     pub pieces: Vec<Piece<'a>>,
-    /// See [`falls::floors`]. A piece begins wherever they change.
+    /// See [`committed::floors`]. A piece begins wherever they change.
     pub floors: Vec<(Time, Offset)>,
 }
 
@@ -185,7 +184,7 @@ impl<'a> Line<'a> {
         let begun = self.pieces.partition_point(|(.., span)| span.0 <= time);
         let (_, series, span) = self.pieces[..begun].last()?;
         let value = series.at(time).filter(|value| time <= span.1 && *value >= 0)?;
-        Some(falls::raised(value, &self.floors, time))
+        Some(committed::raised(value, &self.floors, time))
     }
 }
 

@@ -1,5 +1,6 @@
 //! What a page needs in order to lay a clock, values and handles over the charts.
 
+use super::graphs::PlacedGraph;
 use super::model::Value;
 use super::zoom::Zoom;
 use crate::claims::{Claim, Labeler, OfGroup, OfLog, OfPartitions, Statement};
@@ -20,6 +21,7 @@ pub struct Overlay {
     pub faults: Vec<FaultName>,
     pub zooms: Vec<Zoom>,
     pub terms: Vec<(Term, Rect)>,
+    pub graphs: Vec<PlacedGraph>,
     /// The charts that are of the earlier run alone.
     pub earlier: Vec<Rect>,
     /// Those of the labels and tooltips of the later run.
@@ -59,7 +61,12 @@ impl Overlay {
             let text = texts.iter().find(|text| text_width(text, SMALL, false) <= rect.width)?;
             Some((*rect, text.clone()))
         });
-        each.collect()
+        let mut values = Vec::from_iter(each);
+        for graph in &self.graphs {
+            let texts = graph.read(time).into_iter().map(|(_, value)| value);
+            values.extend(graph.slots.iter().copied().zip(texts));
+        }
+        values
     }
 
     /// What those values claim.

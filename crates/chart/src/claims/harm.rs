@@ -149,8 +149,13 @@ impl Amount {
 /// Every wording names the clients, since the others' records go on.
 fn of_clients(kind: Kind, clients: &[usize], wordings: Wordings, with: &Phrasing) -> Wordings {
     let names = with.names;
-    let name =
-        |index| if kind == Kind::Writes { names.producer(index) } else { names.reader(index) };
+    let name = |index| {
+        if matches!(kind, Kind::Writes | Kind::Slow) {
+            names.producer(index)
+        } else {
+            names.reader(index)
+        }
+    };
     let who = match *clients {
         [] => return wordings,
         [only] => name(only).to_owned(),

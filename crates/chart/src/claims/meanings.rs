@@ -141,13 +141,11 @@ fn of_controller(value: &OfController) -> Term {
 
 fn of_producer(value: &OfProducer) -> Term {
     match value {
-        OfProducer::Acks(_) | OfProducer::Acknowledged(_) | OfProducer::Answered { .. } => {
-            Term::Acks
-        }
+        OfProducer::Acks(_) | OfProducer::Acknowledged(_) => Term::Acks,
         OfProducer::Idempotent(_) | OfProducer::WrittenAfter(..) => Term::Retry,
         OfProducer::WritesTo(_) | OfProducer::OutputOf(_) => Term::Producer,
         OfProducer::Keys { .. } => Term::Keys,
-        OfProducer::Waiting(..) | OfProducer::Took(_) | OfProducer::NoResponse => Term::Waiting,
+        OfProducer::Waiting(..) | OfProducer::Took(_) => Term::Waiting,
         OfProducer::Failed(_) | OfProducer::Refused(_) | OfProducer::LastError(_) => Term::Failed,
         OfProducer::Lost(_) => Term::Lost,
         OfProducer::Transaction(Transaction::NoCoordinator | Transaction::CoordinatorAway(_)) => {

@@ -34,12 +34,6 @@ pub enum OfProducer {
     /// How long its last record took.
     Took(Micros),
     Transaction(Transaction),
-    /// A bar of its chart: how many records got this answer within the span.
-    Answered {
-        is_acknowledged: bool,
-        records: i64,
-    },
-    NoResponse,
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -69,7 +63,7 @@ impl OfProducer {
     }
 
     pub(super) fn wordings(&self, index: usize, with: &Phrasing) -> Wordings {
-        let Phrasing { flow, chart, names, .. } = with;
+        let Phrasing { flow, names, .. } = with;
         let acks = names.schedule.producers.get(index).map(|it| it.config.acks);
         match *self {
             Self::Acks(acks) => format!("acks={acks}").into(),
@@ -100,11 +94,6 @@ impl OfProducer {
                 tenths => seconds(tenths),
             }),
             Self::Transaction(state) => state.wordings(with),
-            Self::Answered { is_acknowledged, records } => {
-                let answer = if is_acknowledged { chart.acknowledged } else { chart.refused };
-                format!("{answer} {}", count(records)).into()
-            }
-            Self::NoResponse => chart.waiting.into(),
         }
     }
 }

@@ -12,8 +12,6 @@ pub(super) enum Mark {
     Upright(Class),
     Field(Class),
     Below(Class, Class),
-    Bars(Class),
-    Overflow,
     Cut(Class),
     Health(Health),
     Arrow(Class, Option<Class>),
@@ -23,7 +21,7 @@ pub(super) enum Mark {
 type Section = (Text, &'static [(Mark, Text)]);
 
 /// Signs, lines, areas and bars, panel by panel.
-pub(super) const SECTIONS: [Section; 9] = [
+pub(super) const SECTIONS: [Section; 8] = [
     (
         |t| t.actions_heading,
         &[
@@ -90,15 +88,6 @@ pub(super) const SECTIONS: [Section; 9] = [
         ],
     ),
     (
-        |t| t.producers_heading,
-        &[
-            (Mark::Bars(Class::Acknowledged), |t| t.acknowledged),
-            (Mark::Bars(Class::Refused), |t| t.refused),
-            (Mark::Overflow, |t| t.overflow),
-            (Mark::Field(Class::Waiting), |t| t.waiting),
-        ],
-    ),
-    (
         |t| t.overview_heading,
         &[
             (Mark::Cut(Class::LossDisk), |t| t.lost),
@@ -130,6 +119,7 @@ pub(super) const SECTIONS: [Section; 9] = [
             (Mark::Sign(Class::Dot, Glyph::Dot), |t| t.deed),
             (Mark::Sign(Class::DotGrave, Glyph::Dot), |t| t.grave_deed),
             (Mark::Below(Class::Total, Class::TotalArea), |t| t.total),
+            (Mark::Field(Class::Waiting), |t| t.waiting),
             (Mark::Field(Class::Median), |t| t.median),
             (Mark::Field(Class::Tail), |t| t.tail),
         ],

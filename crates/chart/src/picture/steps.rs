@@ -4,8 +4,8 @@
 use super::ClusterPicture;
 use super::rendered::Party;
 use super::trips::{Kind, Trip};
-use crate::falls;
 use highwater_protocol::{BatchKind, Micros, NodeId, Offset, RecordBatch, Time, order};
+use highwater_series::committed;
 use highwater_sim::{Run, Series};
 use highwater_words::count;
 use std::ops::Range;
@@ -164,11 +164,11 @@ impl ClusterPicture {
                 }
             }
         }
-        let floors = falls::floors(own, &own.high_watermark);
+        let floors = committed::floors(own, &own.high_watermark);
         for (time, offsets) in growths(&own.high_watermark, window) {
             // A new leader first catches up with what is committed already.
             let offsets =
-                falls::raised(offsets.start, &floors, Time(time.0.max(1) - 1))..offsets.end;
+                committed::raised(offsets.start, &floors, Time(time.0.max(1) - 1))..offsets.end;
             all.extend(leader(time).filter(|_| !offsets.is_empty()).map(|leader| Timed {
                 time,
                 event: Event::Commit(leader),

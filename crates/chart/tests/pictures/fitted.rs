@@ -2,7 +2,7 @@
 
 use crate::legible::{SIZES, flaws_of, flaws_of_texts, harms, said};
 use crate::{FIRST_LOSS, run, script};
-use highwater_chart::PanelKind::{Actions, Isr, Leaders, Offsets, Producers, Replicas};
+use highwater_chart::PanelKind::{Actions, Isr, Leaders, Offsets, Replicas};
 use highwater_chart::{Cache, Chart, Class, Extras, Ghost, Options, Overlay, Shape};
 use highwater_protocol::Time;
 use highwater_scenario::presets;
@@ -31,7 +31,8 @@ impl Fitted {
 
     pub(crate) fn draw(&mut self, size: (u32, u32), ghost: Option<Ghost>) -> (Chart, Overlay) {
         (self.options.width, self.options.height_wanted) = (size.0, Some(size.1));
-        let extras = Extras { has_clock: true, fits: true, is_whole: true, ghost, wall: None };
+        let extras =
+            Extras { has_clock: true, fits: true, is_whole: true, ghost, ..Extras::default() };
         self.run.charts().with_overlay(&self.options, &mut self.cache, extras)
     }
 }
@@ -84,7 +85,7 @@ fn flaws_of_labels_would_be_found() {
 fn any_height_is_kept_with_any_panels() {
     for name in ["zone", "groups"] {
         let mut fitted = Fitted::new(&script(name));
-        for panels in [vec![], vec![Actions, Leaders, Producers], vec![Replicas, Offsets]] {
+        for panels in [vec![], vec![Actions, Leaders], vec![Replicas, Offsets]] {
             fitted.options.panels = panels;
             for height in (104..700).step_by(7) {
                 let (picture, _) = fitted.draw((375, height), None);

@@ -11,6 +11,7 @@ mod figures;
 mod fitted;
 mod flow;
 mod golden;
+mod graphs;
 mod groups;
 mod lanes;
 mod layout;
@@ -196,7 +197,7 @@ fn assert_readable(picture: &Chart) {
 }
 
 /// The panels that need no account, no consumer groups and only one controller.
-const PLAIN_PANELS: [highwater_chart::PanelKind; 7] = {
+const PLAIN_PANELS: [highwater_chart::PanelKind; 6] = {
     use highwater_chart::PanelKind::*;
-    [Actions, Leaders, LeaderCount, Replicas, Isr, Offsets, Producers]
+    [Actions, Leaders, LeaderCount, Replicas, Isr, Offsets]
 };

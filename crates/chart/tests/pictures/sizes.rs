@@ -71,7 +71,6 @@ fn each_panel_is_drawn_on_request_and_few_without() {
         assert_eq!(kinds(vec![kind]), [kind]);
     }
     assert_eq!(kinds(crate::PLAIN_PANELS.to_vec()), crate::PLAIN_PANELS);
-    assert!(!kinds(Vec::new()).contains(&PanelKind::Producers));
 }
 
 fn ticks(picture: &Chart) -> Vec<&str> {

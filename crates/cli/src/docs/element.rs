@@ -169,6 +169,9 @@ mod tests {
         let unknown = attributes.iter().find(|name| !OWN.split(' ').any(|own| own == **name));
         assert_eq!(unknown, None);
         let shown = documented("| value | what the figure shows |").join(" ");
+        for kind in highwater_series::GraphKind::further() {
+            assert!(shown.split(' ').any(|word| word == kind.word()), "{kind:?}");
+        }
         let element = Element::new(&format!("<high-water show=\"{shown}\">"));
         assert!(element.mistakes(Lang::En).is_empty(), "{shown}");
         let parts = documented("| part | what it adds |").join(" ");

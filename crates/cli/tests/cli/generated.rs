@@ -3,13 +3,13 @@
 use crate::address::{self, REPOSITORY};
 use crate::documents::{consumed, markdown, measured};
 use crate::schema;
-use highwater_report::metrics::Metric;
 use highwater_report::reference::settings;
 use highwater_scenario::edit::set_release;
 use highwater_scenario::generation::{Generation, Quorum};
 use highwater_scenario::link::{self, View};
 use highwater_scenario::presets::{self, source_url};
 use highwater_scenario::{Lang, Plan, compile};
+use highwater_series::metrics::Metric;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::fs;

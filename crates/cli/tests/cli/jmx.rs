@@ -2,8 +2,8 @@
 
 use highwater_conformance::{Case, cases_in, play_schedule};
 use highwater_protocol::{NodeId, Time};
-use highwater_report::metrics::moved;
 use highwater_scenario::Plan;
+use highwater_series::metrics;
 use highwater_sim::{Run, Series};
 use serde_json::Value;
 use std::ops::RangeInclusive;
@@ -60,7 +60,7 @@ fn is_near(series: &Series, values: RangeInclusive<i64>, millis: u64, late: u64)
 /// Each value of a sample that the simulator doesn't have.
 fn differences(case: &Case, samples: &[Value], seed: u64) -> Vec<String> {
     let (plan, run) = simulated(case, seed);
-    let (id, timelines, mut found) = (&case.id, moved(&plan, &run), Vec::new());
+    let (id, timelines, mut found) = (&case.id, metrics::all(&plan, &run), Vec::new());
     let late = if id.starts_with(LATE.0) { LATE.1 } else { SLACK };
     for (sample, name) in samples.iter().flat_map(|it| METRICS.map(|name| (it, name))) {
         let [millis, broker] = ["t_ms", "broker"].map(|it| sample[it].as_u64().expect("a number"));

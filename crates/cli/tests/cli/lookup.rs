@@ -23,9 +23,9 @@ fn has_event(run: &Run, name: Option<&str>, error: Option<&str>, at_broker: bool
 }
 
 fn rises(plan: &Plan, run: &Run, name: &str) -> bool {
-    let timelines = highwater_report::metrics::moved(plan, run);
+    let timelines = highwater_series::metrics::all(plan, run);
     let mut named = timelines.iter().filter(|it| it.metric.mbean().contains(&format!("={name}")));
-    named.any(|timeline| timeline.values.highest() > 0)
+    named.any(|timeline| timeline.first_change().is_some() && timeline.values.highest() > 0)
 }
 
 /// `catalogue/README.md` has the forms of `shows`.

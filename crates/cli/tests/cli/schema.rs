@@ -14,7 +14,7 @@ use highwater_report::{
 use highwater_wasm::options::{
     AdviseOptions, AdvisingProgress, DecidingProgress, DecodedLink, FactsOptions, LinkOptions,
     Moment, PartitionOptions, PreventOptions, ProgressReport, Reading, Remedy, SearchOptions,
-    SearchProgress, SearchResult, SvgOptions, WhyOptions, Words,
+    SearchProgress, SearchResult, SeriesOptions, SvgOptions, WhyOptions, Words,
 };
 use highwater_wasm::options::{DrillOptions, ImportOptions, Imported, InputFile};
 use highwater_wasm::{Completion, Hover, Lesson, Token};
@@ -154,6 +154,7 @@ fn typescript_types_are_those_of_the_structs() {
     options.subschema_for::<PartitionOptions>();
     options.subschema_for::<PreventOptions>();
     options.subschema_for::<SearchOptions>();
+    options.subschema_for::<SeriesOptions>();
     options.subschema_for::<SvgOptions>();
     options.subschema_for::<WhyOptions>();
     let (results, mut options) = (generator.take_definitions(true), options.take_definitions(true));

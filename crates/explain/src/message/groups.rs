@@ -28,11 +28,11 @@ pub fn lines(analysis: &Analysis, lang: Lang) -> Vec<String> {
             false => AccountTexts::sum_stuck_in_all,
         };
         // Kafka's tools count from the committed offset, and not from what was processed.
-        let unread = card.lag.values.last().copied().unwrap_or(0);
-        let lag = |lag| match card.slow.time == Micros::ZERO || u64::try_from(lag) == Ok(unread) {
-            true => t.sum_lag(&count(lag)),
-            false => t.sum_committed_lag(&count(lag)),
-        };
+        let lag =
+            |lag| match card.slow.time == Micros::ZERO || u64::try_from(lag) == Ok(card.unread) {
+                true => t.sum_lag(&count(lag)),
+                false => t.sum_committed_lag(&count(lag)),
+            };
         let parts = [
             Some(t.sum_processed(&count(sums.processed))),
             records(sums.skipped).map(|records| t.sum_skipped(&records)),

@@ -15,7 +15,16 @@ use highwater_protocol::Time;
 use highwater_words::texts;
 
 const SHOWN: &str = "verdict stage cluster controls timeline actions overview controllers leaders \
-                     leader_count replicas isr offsets groups producers";
+                     leader_count replicas isr offsets groups latency delay lag followers \
+                     producers outages UnderReplicatedPartitions UnderMinIsrPartitionCount \
+                     AtMinIsrPartitionCount LeaderCount PartitionCount IsrShrinksPerSec \
+                     IsrExpandsPerSec FailedIsrUpdatesPerSec MaxLag ZooKeeperExpiresPerSec \
+                     RequestHandlerAvgIdlePercent RequestQueueSize RequestQueueTimeMs-Produce \
+                     LocalTimeMs-Produce RequestQueueTimeMs-FetchFollower OfflineReplicaCount \
+                     OfflineLogDirectoryCount OfflinePartitionsCount \
+                     PreferredReplicaImbalanceCount ActiveControllerCount FencedBrokerCount \
+                     ActiveBrokerCount UncleanLeaderElectionsPerSec \
+                     ElectionFromEligibleLeaderReplicasPerSec";
 /// A figure's attributes whose values are words from a list.
 pub const LISTS: [(&str, &str); 3] =
     [("show", SHOWN), ("theme", "light dark"), ("loading", "click lazy eager")];

@@ -20,10 +20,10 @@ const BEHIND: Micros = Micros::from_secs(5);
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ReadWaits {
     pub delays: Delays,
-    /// In microseconds, the longest time from `send` to the read, by the time of that read.
+    /// The waits from `send` to the read, or to the end of the run.
     pub end_to_end: Timeline,
-    /// The acknowledged records that it had not read yet.
-    pub lag: Timeline,
+    /// The acknowledged records that it had not read by the end.
+    pub unread: u64,
 }
 
 /// A reader in one partition.
@@ -66,18 +66,20 @@ impl Reader<'_> {
         baseline.cap = self.estimate.chosen + BEHIND;
         let mut meter = Meter::new(baseline, self.outages, Some(&self.breaks));
         let mut end_to_end = Timeline::until(sources.history.now);
-        let mut lag = end_to_end.clone();
+        let mut unread = 0;
         for (index, Read { wait, producer, value, is_open }) in self.reads().enumerate() {
             if index.is_multiple_of(WAITS) {
                 pause().await;
             }
             meter.note(wait);
             if sources.detail == Detail::All {
-                end_to_end.raise(wait.until, wait.until.since(sources.sent(producer, value)).0);
-                lag.count(wait.since, (!is_open).then_some(wait.until), wait.records);
+                let produced = &sources.history.producers[producer].produced;
+                Wait::of_writes(produced, wait.partition, value..value + wait.records, wait.until)
+                    .for_each(|own| end_to_end.note(own.since, own.until));
+                unread += if is_open { wait.records } else { 0 };
             }
         }
-        ReadWaits { delays: meter.finish(), end_to_end, lag }
+        ReadWaits { delays: meter.finish(), end_to_end, unread }
     }
 
     /// Producer by producer, in the order of their acknowledgements.

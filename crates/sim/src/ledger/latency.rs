@@ -110,7 +110,7 @@ pub(super) async fn of_producer(sources: &Sources<'_>, producer: usize) -> (Late
         {
             let next = end.min(count.unsigned_abs());
             let wait = batch.time.since(sent);
-            timeline.raise(batch.time, wait.0);
+            timeline.note(sent, batch.time);
             match wait.0 < 1 << DIGIT {
                 true => short[wait.0 as usize] += next - value,
                 false => waits.push((wait, next - value)),

@@ -138,15 +138,25 @@ fn parts_of(outages: &Outages, of: u16, gap: Option<Micros>) -> Vec<Part> {
     all
 }
 
+impl Ledger {
+    /// Each outage of a client that a limit applies to. They can overlap.
+    pub fn single_outages(&self, owner: Owner, of: u16) -> Vec<Part> {
+        let (outages, _) = self.waits_of(owner)[usize::from(of)];
+        let mut all = parts_of(outages, of, Some(BREAK));
+        if owner == Owner::Producer {
+            all.extend(parts_of(&self.producers[usize::from(of)].stalls, of, None));
+        }
+        all
+    }
+}
+
 fn longest_outage(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger {
     let (index, history) = (usize::from(limit.of), run.history());
-    let (outages, _) = ledger.waits_of(limit.owner)[index];
-    let mut all = parts_of(outages, limit.of, Some(BREAK));
+    let mut all = ledger.single_outages(limit.owner, limit.of);
     let mut has_given_up = false;
     let progress = match limit.owner {
         Owner::Producer => {
             let producer = &ledger.producers[index];
-            all.extend(parts_of(&producer.stalls, limit.of, None));
             let last = producer.runs.iter().rfind(|records| records.answer.is_failure());
             has_given_up = last.is_some_and(|last| last.end() == producer.counts.produced);
             &history.producers[index].acknowledged

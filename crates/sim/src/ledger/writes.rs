@@ -4,7 +4,7 @@ use super::delays::{Baseline, Delays, Meter, Wait};
 use super::notes::Acknowledgements;
 use super::outages::{Outages, UsualWait, clipped, without};
 use super::pieces::AnsweredRange;
-use super::{Answer, DELAY, Interval, Sources, merged};
+use super::{Answer, DELAY, Detail, Interval, Sources, Timeline, merged};
 use crate::pause::{self, pause};
 use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Micros, PartitionId, Time};
@@ -119,6 +119,29 @@ impl Writer<'_> {
         }
         let partitions = partitions.into_iter().map(|(id, writes)| (id, writes.waits(now)));
         Outages::of(whole.waits(now), partitions, self.estimate(), unavailable)
+    }
+
+    /// See [`super::ProducerLedger::unacknowledged`]. A ledger of harms doesn't have it.
+    pub(super) fn unacknowledged(&self) -> Timeline {
+        let history = self.sources.history;
+        if self.sources.detail == Detail::Unusual {
+            return Timeline::default();
+        }
+        let produced = &history.producers[self.producer].produced;
+        let mut timeline = Timeline::until(history.now);
+        for (first, end, response) in self.responses {
+            if response.answer == Answer::Acknowledged {
+                continue;
+            }
+            let until = response.times.map_or(history.now, |(time, _)| time);
+            let partition = response.partition.unwrap_or_default();
+            for wait in Wait::of_writes(produced, partition, *first..*end, until) {
+                if response.answer.is_failure() || wait.length() > DELAY {
+                    timeline.note(wait.since, until);
+                }
+            }
+        }
+        timeline
     }
 
     /// The outages that are more than slowness, and how long the records waited.

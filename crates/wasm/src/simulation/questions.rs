@@ -3,18 +3,21 @@
 use super::Simulation;
 use crate::advising::Advising;
 use crate::options::{
-    AdviseOptions, FactsOptions, PartitionOptions, SearchOptions, WhyOptions, language, partition,
-    window,
+    AdviseOptions, FactsOptions, PartitionOptions, SearchOptions, SeriesOptions, WhyOptions,
+    language, partition, window,
 };
 use crate::refusal::Refusal;
 use crate::searching::{Deciding, Searching};
 use crate::{argument, to_js};
-use highwater_chart::first_partition;
+use highwater_chart::{Charts, first_partition};
 use highwater_compare::Comparison;
 use highwater_explain::why::{Subject, concerns};
-use highwater_protocol::{FactId, Time};
-use highwater_report::{ComparisonReport, FactReport, StateReport, WhyReport, trace_hash};
+use highwater_protocol::{FactId, Micros, PartitionId, Time};
+use highwater_report::{
+    ComparisonReport, FactReport, SeriesReport, StateReport, WhyReport, trace_hash,
+};
 use highwater_scenario::Lang;
+use highwater_series::{GraphKind, Monitor};
 use highwater_sim::Run;
 use js_sys::{JsString, Number};
 use wasm_bindgen::prelude::*;
@@ -46,6 +49,33 @@ impl Simulation {
         let FactsOptions { from_us, to_us } = argument::options(options)?;
         let (from, to) = window(&self.run, from_us, to_us)?;
         Ok(to_js(&FactReport::between(&self.run, from, to)))
+    }
+
+    /// The lines of all charts, at regular times.
+    ///
+    /// # Errors
+    /// If an option is invalid.
+    #[wasm_bindgen(unchecked_return_type = "Series[]")]
+    pub fn series(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "SeriesOptions")] options: JsValue,
+    ) -> Result<JsValue, JsValue> {
+        let (monitor, partition, every) = self.monitored(&argument::options(options)?)?;
+        Ok(to_js(&SeriesReport::all(&monitor, partition, every).map_err(too_short)?))
+    }
+
+    /// The same as CSV.
+    ///
+    /// # Errors
+    /// If an option is invalid.
+    pub fn csv(
+        &self,
+        #[wasm_bindgen(unchecked_optional_param_type = "SeriesOptions")] options: JsValue,
+    ) -> Result<String, JsValue> {
+        let options = argument::options(options)?;
+        let (monitor, partition, every) = self.monitored(&options)?;
+        let (kinds, lang) = (Vec::from_iter(GraphKind::all()), language(options.lang.as_deref()));
+        Ok(monitor.table(&kinds, partition, every, lang).map_err(too_short)?.csv())
     }
 
     /// Why what happened so far happened.
@@ -115,7 +145,21 @@ impl Simulation {
     }
 }
 
+fn too_short(Micros(least): Micros) -> Refusal {
+    Refusal::option(format!("`every_us` must be a multiple of 1000, and at least {least}"))
+}
+
 impl Simulation {
+    fn monitored(
+        &self,
+        options: &SeriesOptions,
+    ) -> Result<(Monitor, PartitionId, Option<Micros>), Refusal> {
+        let named = partition(&self.run, options.partition.as_deref())?;
+        let partition = named.or_else(|| Charts::new(self.analysis()).worst());
+        let partition = partition.unwrap_or_else(|| first_partition(self.run.history()));
+        Ok((Monitor::new(self.analysis()), partition, options.every_us.map(Micros)))
+    }
+
     /// A finished run whose guarantees aren't checked: only a report shows them. Errors of the
     /// script are reported in this language.
     pub(crate) fn finished(text: JsString, lang: Lang) -> Result<Simulation, Refusal> {

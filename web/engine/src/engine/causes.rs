@@ -5,7 +5,6 @@ use super::run::{CutShort, Done};
 use super::script::Script;
 use crate::i18n::Lang;
 use crate::view::LineRole;
-use highwater_chart::Charts;
 use highwater_explain::causes::Role;
 use highwater_explain::message::story::{Story, StoryWriter};
 use highwater_explain::{Diagnosed, Inquiry};
@@ -43,7 +42,7 @@ impl Done {
     }
 
     pub(crate) fn show_diagnosis(&self, diagnosed: Diagnosed) {
-        let charts = Charts::diagnosed(&diagnosed);
+        let charts = self.all_charts().clone().with_diagnosis(&diagnosed);
         self.diagnosed.get_or_init(|| (diagnosed, charts));
         self.drawn.take();
     }

@@ -6,10 +6,11 @@ use crate::i18n::Lang;
 use crate::view::Size;
 use highwater_chart::{Chart, Extras, Focus, Options, Overlay, PanelKind, Theme, svg};
 use highwater_protocol::Time;
+use highwater_series::GraphKind;
 use std::rc::Rc;
 
-/// The partitions, window, size and language of a picture.
-pub(crate) type Subject = (Focus, (Time, Time), Size, Lang);
+/// The partitions, window, size, language and further charts of a picture.
+pub(crate) type Subject = (Focus, (Time, Time), Size, Lang, Vec<GraphKind>);
 
 /// The same, and the number of the earlier run beside it.
 pub(super) type Charted = (Subject, Option<u32>);
@@ -20,12 +21,13 @@ impl Done {
     /// The charts of a run in this size, in CSS pixels. The last picture is kept, so that a pointer
     /// can read values from it.
     pub(crate) fn charts(&self, subject: Subject, beside: Option<&Contrasted>) -> Rc<Overlaid> {
-        let charted = (subject, beside.map(|it| it.number));
+        let charted = (subject.clone(), beside.map(|it| it.number));
         let mut drawn = self.drawn.borrow_mut();
         if let Some((_, picture)) = drawn.as_ref().filter(|(of, _)| *of == charted) {
             return Rc::clone(picture);
         }
-        let (Focus { partition, is_whole }, window, (width, height_wanted), language) = subject;
+        let (Focus { partition, is_whole }, window, (width, height_wanted), language, graphs) =
+            subject;
         let options = Options {
             width,
             height_wanted,
@@ -36,7 +38,14 @@ impl Done {
             id: "charts".to_owned(),
         };
         let picture = self.with_extras(beside, language, |extras| {
-            let extras = Extras { has_clock: true, fits: true, is_whole, ..extras };
+            let extras = Extras {
+                has_clock: true,
+                fits: true,
+                scrolls: true,
+                is_whole,
+                graphs: &graphs,
+                ..extras
+            };
             self.all_charts().with_overlay(&options, &mut self.cache.borrow_mut(), extras)
         });
         Rc::clone(&drawn.insert((charted, Rc::new(picture))).1)

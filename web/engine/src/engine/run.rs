@@ -13,7 +13,6 @@ use highwater_explain::Diagnosed;
 use highwater_explain::message::{self, Sentences};
 use highwater_explain::{Analysis, Assessment, Rolling};
 use highwater_protocol::{FactId, Micros, PartitionId, Time};
-use highwater_report::metrics::{Timeline, moved};
 use highwater_report::{ExpectReport, GuaranteeReport, expect};
 use highwater_scenario::Plan;
 use highwater_scenario::notes::Note;
@@ -162,7 +161,6 @@ async fn analyse(text: String, plan: Rc<Plan>, run: Run, first: Option<Time>) ->
         mail: RefCell::default(),
         flowing: Default::default(),
         checked: OnceCell::new(),
-        metrics: OnceCell::new(),
         notes: OnceCell::new(),
         analysis,
     }
@@ -191,7 +189,6 @@ pub struct Done {
     /// The last picture of the cluster, and that of its logs alone.
     pub(super) flowing: [RefCell<Option<Rc<Flowing>>>; 2],
     pub(super) checked: OnceCell<Vec<GuaranteeReport>>,
-    metrics: OnceCell<Vec<Timeline>>,
     pub(super) notes: OnceCell<Vec<Note>>,
     pub roster: Rc<Roster>,
     pub verdicts: Vec<ExpectReport>,
@@ -227,11 +224,6 @@ impl Done {
     /// What rolling restarts did to writes, a line each.
     pub(crate) fn restarts(&self, lang: Lang) -> Vec<String> {
         message::rolling::lines(&Rolling::of(&self.run, &self.ledger), &self.names(lang))
-    }
-
-    /// Kafka's own metrics, worked out when first asked for.
-    pub(super) fn metrics(&self) -> &[Timeline] {
-        self.metrics.get_or_init(|| moved(&self.plan, &self.run))
     }
 
     pub(crate) fn names(&self, lang: Lang) -> Names {

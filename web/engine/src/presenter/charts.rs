@@ -6,9 +6,10 @@ use crate::i18n::Lang;
 use crate::text::figures::{count, instant, list};
 use crate::text::state_name;
 use crate::view::{
-    ChartPoint, ChartsRow, ChartsTable, Drawing, Readout, Size, View, ZoomButton, bounds,
+    ChartPoint, ChartsRow, ChartsTable, Drawing, GraphButtons, Readout, Size, View, ZoomButton,
+    bounds,
 };
-use highwater_chart::{Class, GroupReadout, PanelKind, ReplicaReadout, readout};
+use highwater_chart::{Class, GroupReadout, PanelKind, Rect, ReplicaReadout, readout};
 use highwater_protocol::{Offset, Time};
 use std::rc::Rc;
 
@@ -18,7 +19,8 @@ const GROUPS_MAX: usize = 3;
 
 impl Snapshot<'_> {
     pub(super) fn drawn(&self, size: Size) -> Rc<Overlaid> {
-        self.done.charts((self.focus(), self.window, size, self.lang), self.beside)
+        let subject = (self.focus(), self.window, size, self.lang, self.graphs.to_vec());
+        self.done.charts(subject, self.beside)
     }
 
     /// The window as a picture; nothing if the size is 0.
@@ -35,7 +37,13 @@ impl Snapshot<'_> {
         });
         let start = picture.axis.x0;
         let names = overlay.faults.iter().map(|own| (own.rect.x - start, own.rect.right() - start));
+        let graphs = overlay.graphs.iter().filter(|own| own.has_title).map(|own| GraphButtons {
+            name: own.kind.word().to_owned(),
+            title: own.kind.title(self.lang).to_owned(),
+            place: bounds(own.rect),
+        });
         View::Charts(Drawing {
+            graphs: graphs.collect(),
             zooms: zooms.collect(),
             fault_names: names.collect(),
             terms: overlay.terms.iter().map(|(term, rect)| (*term, bounds(*rect))).collect(),
@@ -51,10 +59,20 @@ impl Snapshot<'_> {
             ChartPoint::Under(x, _) => (picture.axis.time_at(x), x),
             ChartPoint::Shown(_) => (self.time, picture.axis.x_of(self.time)),
         };
-        let is_earlier =
-            |y| overlay.earlier.iter().any(|rect| (rect.y..rect.bottom()).contains(&y));
-        let earlier = self.beside.filter(|_| pointed.y().is_some_and(is_earlier));
+        let is_pointed =
+            |rect: &Rect| pointed.y().is_some_and(|y| (rect.y..rect.bottom()).contains(&y));
+        let earlier = self.beside.filter(|_| overlay.earlier.iter().any(is_pointed));
         let done = earlier.map_or(self.done, |beside| &beside.earlier);
+        let (words, diff) = (highwater_words::chart(self.lang), highwater_words::diff(self.lang));
+        let mut when = done.wall_time(time).unwrap_or_else(|| instant(time));
+        if self.beside.is_some() {
+            when = words.says(if earlier.is_some() { diff.before } else { diff.after }, &when);
+        }
+        if let Some(graph) = overlay.graphs.iter().find(|own| is_pointed(&own.rect)) {
+            let more = graph.read(time).into_iter().map(|(name, value)| (name, vec![value]));
+            let (note, more) = (Some(graph.kind.title(self.lang).to_owned()), more.collect());
+            return View::Readout(Readout { time, when, note, more, ..Readout::default() });
+        }
         let partition = done.roster.find_partition(self.done.roster.partition(self.partition));
         let read = partition.and_then(|id| readout(done.run.history(), id, time.min(done.end())));
         let Some(read) = read else { return View::Nothing };
@@ -64,7 +82,6 @@ impl Snapshot<'_> {
             let band = replica.band.map_or("", |band| state_name(band, self.lang));
             (replica.broker, band.to_owned(), offset(replica.log_end_offset))
         };
-        let words = highwater_words::chart(self.lang);
         let offsets = [
             (words.last_stable, read.last_stable_offset),
             (words.log_start, read.log_start_offset),
@@ -79,18 +96,9 @@ impl Snapshot<'_> {
         });
         let groups =
             groups.iter().take(GROUPS_MAX).map(|group| group_words(done, group, self.lang));
-        let (when, diff) = (
-            done.wall_time(time).unwrap_or_else(|| instant(time)),
-            highwater_words::diff(self.lang),
-        );
         View::Readout(Readout {
             time,
-            when: match self.beside {
-                Some(_) => {
-                    words.says(if earlier.is_some() { diff.before } else { diff.after }, &when)
-                }
-                None => when,
-            },
+            when,
             note,
             leader: read.leader.map_or_else(|| x.no_leader.to_owned(), |leader| broker(&leader)),
             isr: list(&read.isr),

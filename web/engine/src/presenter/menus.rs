@@ -4,6 +4,7 @@ mod add;
 mod brokers;
 mod clients;
 mod faults;
+mod graphs;
 mod life;
 mod links;
 mod replicas;
@@ -55,6 +56,7 @@ impl Snapshot<'_> {
         let menus = Menus { now, state, schedule: self.done.run.schedule(), picks };
         let rows = match of {
             MenuOf::Add(_) => Some(menus.add()),
+            MenuOf::Graphs => Some(menus.graphs()),
             MenuOf::Node(node) => menus.node(*node),
             MenuOf::Setting(key) => menus.setting(key),
             MenuOf::Fault(line) => menus.fault(*line),

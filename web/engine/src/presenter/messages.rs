@@ -1,4 +1,4 @@
-//! The messages around the instant shown, and Kafka's metrics then.
+//! The messages around the instant shown.
 
 use super::Snapshot;
 use crate::engine::{WINDOWS, Wanted, window};

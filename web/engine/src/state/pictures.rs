@@ -5,7 +5,7 @@ use super::{State, Work};
 use crate::engine::{PictureTheme, join};
 use crate::msg::{Overlay, Saved, Share, Theme};
 use crate::text::snippet;
-use highwater_chart::{Card, CardTexts, SLIDE_WIDTH, Viewpoint};
+use highwater_chart::{Card, CardTexts, Extras, SLIDE_WIDTH, Viewpoint};
 use highwater_protocol::Time;
 use highwater_scenario::link::picture::svg_with;
 
@@ -64,6 +64,7 @@ impl State {
         };
         let viewpoint = Viewpoint { focus: self.pictured(), window, theme, language };
         done.with_extras(earlier, language, |extras| {
+            let extras = Extras { graphs: &self.graphs(), ..extras };
             draw(&Card { charts: done.all_charts(), texts, viewpoint, extras })
         })
     }

@@ -8,6 +8,7 @@ use crate::text::{instant, snippet};
 use crate::view::{Fate, Filter, Zoom};
 use highwater_scenario::link::{self, LinkError, SHARED, Selection, View};
 use highwater_scenario::{presets, title};
+use highwater_series::GraphKind;
 
 /// What links call the tail of the logs, and the story behind a reason.
 const TAIL: &str = "tail";
@@ -87,7 +88,8 @@ impl State {
         };
         let tab = (self.tab != Tab::Charts).then(|| self.tab.word().to_owned());
         let whole = (self.is_whole() == Some(true)).then(|| WHOLE.to_owned());
-        tab.into_iter().chain(choice).chain(whole).collect()
+        let graphs = self.chosen_graphs.as_deref().map(GraphKind::in_link).unwrap_or_default();
+        tab.into_iter().chain(choice).chain(whole).chain(graphs).collect()
     }
 
     /// Opens what a link names. One that names a reason and no tab opens the reason.
@@ -100,6 +102,7 @@ impl State {
         self.editing = false;
         self.is_partition_alone = view.selection.is_some() && !names().any(|name| name == WHOLE);
         self.comparison.is_wanted = self.tab == Tab::Compare;
+        self.chosen_graphs = GraphKind::linked(&view.charts);
         self.story = names().any(|name| name == STORY);
         self.zoom = if names().any(|name| name == TAIL) { Zoom::Tail } else { Zoom::Whole };
         self.filter = after(FILTER).and_then(Filter::from_word).unwrap_or_default();

@@ -11,6 +11,7 @@ mod agreement;
 mod consequences;
 mod controls;
 mod dead_ends;
+mod graphs;
 mod keeping;
 mod large;
 mod links;

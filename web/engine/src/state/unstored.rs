@@ -63,7 +63,7 @@ impl State {
                 true => work.title.clone(),
                 false => format!("{}.hw", snippet::file_name(&work.title)),
             };
-            self.effects.push(Effect::SaveScript(mask(&work.text).into_owned(), name));
+            self.effects.push(Effect::SaveText(mask(&work.text).into_owned(), name));
         }
     }
 }

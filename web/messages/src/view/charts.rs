@@ -33,6 +33,19 @@ pub struct Drawing {
     pub rows: Vec<PartitionRow>,
     pub zooms: Vec<ZoomButton>,
     pub terms: Vec<(Term, Bounds)>,
+    /// The further charts, which follow the time axis.
+    pub graphs: Vec<GraphButtons>,
+    /// Where the last chart ends.
+    pub bottom: f64,
+}
+
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+pub struct GraphButtons {
+    /// As in links.
+    pub name: String,
+    pub title: String,
+    /// That of the whole chart.
+    pub place: Bounds,
 }
 
 /// Left, top, width and height, in CSS pixels.
@@ -91,6 +104,8 @@ impl Drawing {
             rows: picture.overview_rows().into_iter().map(row).collect(),
             zooms: Vec::new(),
             terms: Vec::new(),
+            graphs: Vec::new(),
+            bottom: picture.plot().bottom().max(picture.axis_y()),
         }
     }
 
@@ -118,13 +133,13 @@ impl Drawing {
 
     /// Style of a line through all panels at an instant.
     pub fn cursor(&self, time: Time) -> String {
-        let (top, height) = (Num(self.top), Num(self.axis_y - self.top));
+        let (top, height) = (Num(self.top), Num(self.bottom - self.top));
         format!("left:{:.3}%;top:{top:.0}px;height:{height:.0}px", Num(self.across(time)))
     }
 
     /// The upper and the lower end of each piece of the clock's line at `x`.
     pub fn clock_line(&self, x: i32) -> Vec<(i32, i32)> {
-        let (mut pieces, mut from, end) = (Vec::new(), self.top as i32, self.axis_y as i32);
+        let (mut pieces, mut from, end) = (Vec::new(), self.top as i32, self.bottom as i32);
         for &[left, top, width, height] in &self.labels {
             if (left..=left + width).contains(&x) {
                 pieces.push((from, top.min(end)));
@@ -142,14 +157,17 @@ impl Drawing {
     pub fn beside(&self, time: Time, y: Option<f64>) -> String {
         const NARROW: f64 = 560.0;
         let across = self.across(time);
-        if self.width < NARROW {
-            let above = y.is_some_and(|y| y > self.height / 2.0);
-            let edge = if above { "top:4px" } else { "top:auto;bottom:4px" };
-            return format!("left:4px;right:4px;{edge}");
-        }
+        let further = y.filter(|y| *y > self.axis_y && !self.graphs.is_empty());
+        let edge = match further {
+            Some(y) => format!("top:{}px;translate:0 -100%", Num(y - 12.0)),
+            None if self.width >= NARROW => String::new(),
+            None if y.is_some_and(|y| y > self.axis_y / 2.0) => "top:4px".to_owned(),
+            None => "top:auto;bottom:4px".to_owned(),
+        };
         match across > 55.0 {
-            true => format!("right:calc({:.3}% + 10px)", Num(100.0 - across)),
-            false => format!("left:calc({:.3}% + 10px)", Num(across)),
+            _ if self.width < NARROW => format!("left:4px;right:4px;{edge}"),
+            true => format!("right:calc({:.3}% + 10px);{edge}", Num(100.0 - across)),
+            false => format!("left:calc({:.3}% + 10px);{edge}", Num(across)),
         }
     }
 }
@@ -177,12 +195,13 @@ impl ChartPoint {
 }
 
 /// The values of the charts at an instant.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Readout {
     pub time: Time,
     /// The same in words.
     pub when: String,
     pub note: Option<String>,
+    /// Empty over a further chart, whose lines are in `more`.
     pub leader: String,
     pub isr: String,
     pub committed: String,

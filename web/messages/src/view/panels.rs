@@ -2,25 +2,9 @@
 
 use crate::AttrValue;
 use crate::msg::Msg;
-use highwater_protocol::{NodeId, PartitionId, Time};
+use highwater_protocol::PartitionId;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
-
-/// One of Kafka's metrics at one node, at an instant.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Metric {
-    pub mbean: AttrValue,
-    pub counts: bool,
-    pub node: NodeId,
-    pub name: String,
-    /// `None` while the process is down.
-    pub value: Option<i64>,
-    pub words: String,
-    /// The time of the last change; `None` if there was none.
-    pub since: Option<Time>,
-    /// The time of the next change, and the new value.
-    pub next: Option<(Time, String)>,
-}
 
 /// The comparison with other replication schemes under the same failures.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]

@@ -18,6 +18,8 @@ pub enum MenuOf {
     Lost(Time, Time),
     /// By its key.
     Setting(String),
+    /// The further charts.
+    Graphs,
 }
 
 /// What the reader has chosen in an open menu: the id of a [`RowKind::Choice`], and the words of

@@ -58,6 +58,10 @@ impl Pill {
                 <div class="cursor" style={format!("translate:{x}px")}>
                     { for drawing.clock_line(x).into_iter().map(piece) }
                 </div>
+                if !drawing.graphs.is_empty() {
+                    <b class="pill" style={format!("{style};--axis:{}px", Num(drawing.bottom))}
+                        aria-hidden="true">{ &self.words }</b>
+                }
                 <b class="pill" {style} aria-hidden="true">{ &self.words }</b>
             </>
         }

@@ -38,7 +38,7 @@ pub(crate) fn readout(
                 <b>{ when }</b>
                 if let Some(note) = note { <p>{ note }</p> }
                 <table>
-                    { for rows.map(row) }
+                    if !leader.is_empty() { { for rows.map(row) } }
                     if !replicas.is_empty() {
                         <tr><td colspan="2"></td><th scope="col">{ x.log_end }</th></tr>
                     }

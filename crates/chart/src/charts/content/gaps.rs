@@ -64,13 +64,16 @@ fn phases(subject: &Subject, waiter: Option<Waiter>, span: Interval) -> Vec<Phas
     drawn.collect()
 }
 
-/// Outages of writes, and then those of reads at other times.
+/// Outages of writes, and then those of reads and slow writes at other times.
 pub(super) fn add_others(plot: &mut Plot, own: &PartitionAccount) {
     let subject = plot.subject.clone();
     let (consumers, window) = (subject.names.schedule.consumers.len(), subject.window);
-    for (kind, outages) in [(Kind::Writes, &own.no_writes), (Kind::Reads, &own.no_reads)] {
+    let mut slow = bands(own.slow.clone(), subject.names.schedule.producers.len());
+    slow.retain(|it| it.interval.1.since(it.interval.0) > DELAY);
+    let (writes, reads) = (&own.no_writes.bands, &own.no_reads.bands);
+    for (kind, outages) in [(Kind::Writes, writes), (Kind::Reads, reads), (Kind::Slow, &slow)] {
         let before = plot.gaps.len();
-        for Outage { interval: span, client, only } in &outages.bands {
+        for Outage { interval: span, client, only } in outages {
             if !overlap(*span, window)
                 || plot.gaps[..before].iter().any(|it| overlap(it.span, *span))
             {

@@ -3,12 +3,12 @@
 use super::readers;
 use crate::charts::model::{Line, Piece, Plot, Subject, cut, latest};
 use crate::claims::{OfLog, OfReplica};
-use crate::falls;
 use crate::frame::Frame;
 use crate::program::commits;
 use crate::pyramid::SeriesKey;
 use crate::shapes::Class;
 use highwater_protocol::{Offset, Time, order};
+use highwater_series::committed;
 use highwater_sim::ledger::{Interval, merged};
 use highwater_sim::{Process, ReplicaHistory, Role, Series};
 use highwater_words::Wordings;
@@ -105,7 +105,7 @@ fn committed<'a>(frame: &Frame, subject: &Subject<'a>) -> Line<'a> {
 /// A line of one piece, without the dips that no client sees.
 fn as_told<'a>(subject: &Subject, mut line: Line<'a>) -> Line<'a> {
     let (key, series, (mut from, to)) = line.pieces.remove(0);
-    line.floors = falls::floors(subject.partition, series);
+    line.floors = committed::floors(subject.partition, series);
     for (time, _) in line.floors.iter().filter(|it| subject.window.0 < it.0 && it.0 <= to) {
         line.pieces.push((key, series, (from, Time(time.0 - 1))));
         from = *time;

@@ -6,7 +6,6 @@ use super::{BESIDE, phases};
 use crate::account::Records;
 use crate::charts::model::{Line, Marks, Piece, Plot, overlap};
 use crate::columns::step_points;
-use crate::falls;
 use crate::frame::Frame;
 use crate::look::{LINE, LOSS};
 use crate::pyramid::SeriesKey;
@@ -15,6 +14,7 @@ use crate::shapes::{Class, Glyph, Rect, Shape};
 use crate::terms::Term;
 use crate::words::says;
 use highwater_protocol::{Time, order};
+use highwater_series::committed;
 
 pub(super) type Points = Vec<(f64, f64)>;
 
@@ -159,7 +159,7 @@ impl Canvas<'_, '_> {
     fn paths(&mut self, line: &Line) -> Vec<Points> {
         let runs = line.pieces.chunk_by(|one, next| next.2.0.since(one.2.1).0 <= 1);
         let mut raised = |piece: &Piece| {
-            let floor = self.y_of(falls::raised(0, &line.floors, piece.2.0));
+            let floor = self.y_of(committed::raised(0, &line.floors, piece.2.0));
             self.points(*piece).into_iter().map(move |(x, y)| (x, y.min(floor)))
         };
         let mut paths =

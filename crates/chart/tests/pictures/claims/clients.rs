@@ -13,7 +13,6 @@ pub(crate) fn of_producer(case: Case, index: usize, value: &OfProducer) -> bool 
     let (spec, own) = (&case.run.schedule().producers[index], &case.run.history().producers[index]);
     let (node, runs) = (case.run.producer_node(index), &case.ledger.producers[index].runs);
     let answered = |it: Case| it.value(&own.acknowledged) + it.value(&own.refused);
-    let gained = |series| case.at(case.span.1).value(series) - case.value(series);
     match *value {
         Acks(acks) => spec.config.acks == acks,
         Idempotent(is_on) => spec.config.enable_idempotence == is_on,
@@ -55,10 +54,6 @@ pub(crate) fn of_producer(case: Case, index: usize, value: &OfProducer) -> bool 
                 && reached(&own.acknowledged).since(reached(&own.produced)) == took
         }
         Transaction(state) => of_transaction(case, index, state),
-        Answered { is_acknowledged: true, records } => gained(&own.acknowledged) == records,
-        Answered { records, .. } => gained(&own.refused) == records,
-        NoResponse => case
-            .always(|it| answered(it) == answered(case) && it.value(&own.produced) > answered(it)),
     }
 }
 

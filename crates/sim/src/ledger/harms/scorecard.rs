@@ -55,10 +55,9 @@ pub struct Scorecard {
     /// If it was slow: its median wait before anything happened.
     pub usual: Option<Micros>,
     pub latency: Latency,
-    /// See [`crate::ledger::ProducerLedger::latencies`] and [`ReadWaits`].
-    pub latencies: Timeline,
+    /// See [`ReadWaits`].
     pub end_to_end: Timeline,
-    pub lag: Timeline,
+    pub unread: u64,
     /// Those of its limits that didn't hold, the lowest first.
     pub limits: Vec<Measured>,
     /// Each harm that it has, with its amount; the worst first.
@@ -96,9 +95,9 @@ impl Scorecard {
     }
 
     fn of_reader(name: &str, outages: &Outages, waits: &ReadWaits, end: Time) -> Scorecard {
-        let ReadWaits { delays, end_to_end, lag } = waits;
+        let ReadWaits { delays, end_to_end, unread } = waits;
         let card = Scorecard::new(name, outages, delays, end);
-        Scorecard { end_to_end: end_to_end.clone(), lag: lag.clone(), ..card }
+        Scorecard { end_to_end: end_to_end.clone(), unread: *unread, ..card }
     }
 
     /// In the unit of the kind.
@@ -225,7 +224,6 @@ fn of_clients(run: &Run, ledger: &Ledger) -> Vec<Scorecard> {
             sent: producer.counts,
             late: producer.late(),
             latency: producer.latency,
-            latencies: producer.latencies.clone(),
             ..Scorecard::new(&spec.name, &producer.outages, &producer.delays, end)
         });
     }

@@ -171,7 +171,7 @@ fn work_that_is_not_stored_is_offered_as_a_file_every_time() {
     for (text, name) in [(B, "second-2-brokers.hw"), (A, "first-3-brokers.hw")] {
         assert!(notice(&mut browser).contains("isn't saved"));
         let effects = browser.page().state.update(Msg::Own(Own::Settle(true)));
-        assert_eq!(effects, [Effect::SaveScript(text.into(), name.into())]);
+        assert_eq!(effects, [Effect::SaveText(text.into(), name.into())]);
     }
     assert_eq!(notice(&mut browser), "");
     browser.all(&[&failed(2)]);
@@ -183,7 +183,7 @@ fn work_that_is_not_stored_is_offered_as_a_file_every_time() {
     browser.send(Msg::Text(B.into()));
     browser.all(&["Own Stored [null, false]", "Learn Close"]);
     let effects = browser.page().state.update(Msg::Own(Own::Settle(true)));
-    assert!(matches!(&effects[..], [Effect::SaveScript(text, _)] if text == B));
+    assert!(matches!(&effects[..], [Effect::SaveText(text, _)] if text == B));
 }
 
 #[test]

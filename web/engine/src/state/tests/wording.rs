@@ -116,7 +116,7 @@ fn queries() -> Vec<Query> {
         Query::Flow((width, 350)),
         Query::Groups,
         Query::Marks(width),
-        Query::Metrics,
+        Query::Menu(crate::view::MenuOf::Graphs, Vec::new()),
         Query::Overview(String::new(), None),
         Query::Page,
         Query::Partitions(String::new()),

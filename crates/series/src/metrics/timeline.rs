@@ -3,7 +3,8 @@
 use super::disks::of_disks;
 use super::lag::max_lag;
 use super::threads::of_threads;
-use super::{Kind, Metric, MetricValue};
+use super::{Kind, Metric};
+use crate::GraphKind;
 use highwater_protocol::metadata::PartitionRegistration;
 use highwater_protocol::{ChangeCause, Event, NodeId, PartitionId, Time, order};
 use highwater_scenario::Plan;
@@ -20,11 +21,11 @@ pub struct Timeline {
 }
 
 /// Steps of a value: when, and by how much.
-pub(super) type Steps = BTreeMap<(MetricValue, NodeId), Vec<(Time, i64)>>;
+pub(super) type Steps = BTreeMap<(GraphKind, NodeId), Vec<(Time, i64)>>;
 
-/// The metrics that a run moved, in the order of the table, by broker. Those of the controller are
+/// The metrics of a run, in the order of the table, by broker. Those of the controller are
 /// at whoever controls: with ZooKeeper at a broker, and 0 at the others.
-pub fn moved(plan: &Plan, run: &Run) -> Vec<Timeline> {
+pub fn all(plan: &Plan, run: &Run) -> Vec<Timeline> {
     let (history, kraft) = (run.history(), plan.schedule.features.kraft);
     let steps = steps(run);
     let brokers = || history.brokers.iter().map(|broker| broker.broker);
@@ -38,20 +39,17 @@ pub fn moved(plan: &Plan, run: &Run) -> Vec<Timeline> {
             let who = broker.filter(|_| metric.is_of_brokers()).unwrap_or(CONTROLLER);
             let found = steps.get(&(metric.what, who));
             let own = match (metric.what, broker) {
-                (MetricValue::MaxLag, Some(broker)) => max_lag(history, broker),
+                (GraphKind::MaxLag, Some(broker)) => max_lag(history, broker),
                 // With ZooKeeper a broker is registered or gone, never fenced.
-                (MetricValue::FencedBrokers, _) if !kraft => summed(&[]),
+                (GraphKind::FencedBrokers, _) if !kraft => summed(&[]),
                 _ => summed(found.map_or(&[], Vec::as_slice)),
             };
-            let reported = match broker {
-                Some(broker) if metric.is_of_brokers() => up(history, broker),
-                Some(broker) => controls(history, broker),
-                None => controller_up(run),
+            let own = match broker.filter(|_| !metric.is_of_brokers()) {
+                Some(broker) => masked(&own, &controls(history, broker), 0),
+                None => own,
             };
-            let values = masked(&own, &reported, metric.is_of_brokers() || kraft);
-            if has_moved(&values) {
-                timelines.push(Timeline { metric, broker, values });
-            }
+            let is_up = broker.map_or_else(|| controller_up(run), |broker| up(history, broker));
+            timelines.push(Timeline { metric, broker, values: masked(&own, &is_up, -1) });
         }
     }
     timelines
@@ -60,10 +58,13 @@ pub fn moved(plan: &Plan, run: &Run) -> Vec<Timeline> {
 /// Whom the steps of the controller's metrics are kept for.
 const CONTROLLER: NodeId = NodeId(u16::MAX);
 
-fn has_moved(values: &Series) -> bool {
-    let mut reported = values.iter().map(|(_, value)| value).filter(|value| *value >= 0);
-    let first = reported.next();
-    reported.any(|value| Some(value) != first)
+impl Timeline {
+    /// When its node first reported another value than at the start.
+    pub fn first_change(&self) -> Option<Time> {
+        let mut reported = self.values.iter().filter(|(_, value)| *value >= 0);
+        let (_, first) = reported.next()?;
+        reported.find(|(_, value)| *value != first).map(|(time, _)| time)
+    }
 }
 
 /// Steps added up; 0 at first.
@@ -79,14 +80,13 @@ fn summed(steps: &[(Time, i64)]) -> Series {
     series
 }
 
-/// `own` where somebody tells it; elsewhere -1, or 0 if the process `lives` without the role.
-fn masked(own: &Series, reported: &Series, dead: bool) -> Series {
+/// `own`, but `otherwise` while `reported` is 0.
+fn masked(own: &Series, reported: &Series, otherwise: i64) -> Series {
     let mut times: Vec<Time> = own.iter().chain(reported.iter()).map(|(time, _)| time).collect();
     order::sort(&mut times);
     times.dedup();
     let value = |time| match reported.at(time) {
-        Some(0) if dead => -1,
-        Some(0) => 0,
+        Some(0) => otherwise,
         _ => own.at(time).unwrap_or(0),
     };
     times.into_iter().map(|time| (time, value(time))).collect()
@@ -124,7 +124,7 @@ fn controller_up(run: &Run) -> Series {
 
 fn steps(run: &Run) -> Steps {
     let mut steps = Steps::new();
-    steps.insert((MetricValue::ActiveController, CONTROLLER), vec![(Time::ZERO, 1)]);
+    steps.insert((GraphKind::ActiveController, CONTROLLER), vec![(Time::ZERO, 1)]);
     for partition in &run.history().partitions {
         of_changes(partition, &mut steps);
     }
@@ -138,8 +138,8 @@ fn steps(run: &Run) -> Steps {
         }
         let TraceEvent::Node(event) = fact.event else { continue };
         let (what, who) = match event {
-            Event::IsrProposalRefused { .. } => (MetricValue::FailedIsrUpdates, fact.node),
-            Event::SessionLost => (MetricValue::SessionsLost, fact.node),
+            Event::IsrProposalRefused { .. } => (GraphKind::FailedIsrUpdates, fact.node),
+            Event::SessionLost => (GraphKind::SessionsLost, fact.node),
             _ => continue,
         };
         steps.entry((what, who)).or_default().push((fact.time, 1));
@@ -162,8 +162,8 @@ fn of_brokers(history: &History, steps: &mut Steps) {
         let mut before = None;
         for (time, _, fenced) in &broker.states {
             let [into, out_of] = match fenced {
-                true => [MetricValue::FencedBrokers, MetricValue::ActiveBrokers],
-                false => [MetricValue::ActiveBrokers, MetricValue::FencedBrokers],
+                true => [GraphKind::FencedBrokers, GraphKind::ActiveBrokers],
+                false => [GraphKind::ActiveBrokers, GraphKind::FencedBrokers],
             };
             if before != Some(*fenced) {
                 steps.entry((into, CONTROLLER)).or_default().push((*time, 1));
@@ -182,28 +182,25 @@ fn of_changes(partition: &PartitionHistory, steps: &mut Steps) {
         let now: &PartitionRegistration = &change.registration;
         let mut step = |what, who, by| steps.entry((what, who)).or_default().push((*time, by));
         for (registration, by) in before.iter().map(|r| (*r, -1)).chain([(now, 1)]) {
-            registration
-                .replicas
-                .iter()
-                .for_each(|broker| step(MetricValue::Replicas, *broker, by));
+            registration.replicas.iter().for_each(|broker| step(GraphKind::Replicas, *broker, by));
             if registration.leader.is_none() && !registration.replicas.is_empty() {
-                step(MetricValue::Offline, CONTROLLER, by);
+                step(GraphKind::Offline, CONTROLLER, by);
             }
             if registration.leader != registration.replicas.first().copied() {
-                step(MetricValue::Imbalance, CONTROLLER, by);
+                step(GraphKind::Imbalance, CONTROLLER, by);
             }
         }
         // A real leader misses a change whose metadata overtakes the controller's response.
         match (change.cause, now.leader) {
-            (ChangeCause::IsrShrink, Some(leader)) => step(MetricValue::IsrShrinks, leader, 1),
-            (ChangeCause::IsrExpand, Some(leader)) => step(MetricValue::IsrExpands, leader, 1),
+            (ChangeCause::IsrShrink, Some(leader)) => step(GraphKind::IsrShrinks, leader, 1),
+            (ChangeCause::IsrExpand, Some(leader)) => step(GraphKind::IsrExpands, leader, 1),
             _ => {}
         }
         if let Some(before) = before {
             if now.is_elected_uncleanly(before) {
-                step(MetricValue::UncleanElections, CONTROLLER, 1);
+                step(GraphKind::UncleanElections, CONTROLLER, 1);
             } else if elects_eligible(before, now) {
-                step(MetricValue::EligibleElections, CONTROLLER, 1);
+                step(GraphKind::EligibleElections, CONTROLLER, 1);
             }
         }
         before = Some(now);
@@ -230,6 +227,7 @@ fn beliefs(run: &Run) -> LeadershipClaims {
             // An offline replica leads nothing (`ReplicaManager.leaderPartitionsIterator`).
             TraceEvent::Node(
                 Event::BecameFollower { partition, .. }
+                | Event::ReplicaDeleted { partition }
                 | Event::ReplicaOffline { partition }
                 | Event::ReplicaStranded { partition },
             ) => {
@@ -271,12 +269,8 @@ fn of_leaders(run: &Run, steps: &mut Steps) {
     }
 }
 
-const TOLD: [MetricValue; 4] = [
-    MetricValue::Leaders,
-    MetricValue::UnderReplicated,
-    MetricValue::UnderMinIsr,
-    MetricValue::AtMinIsr,
-];
+const TOLD: [GraphKind; 4] =
+    [GraphKind::Leaders, GraphKind::UnderReplicated, GraphKind::UnderMinIsr, GraphKind::AtMinIsr];
 
 /// Which of [`TOLD`] the partition counts for at a broker.
 fn announced(

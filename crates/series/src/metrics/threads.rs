@@ -1,7 +1,7 @@
 //! Request handlers, and how long requests wait for them: what a slow disk does to a broker.
 
-use super::MetricValue;
 use super::timeline::Steps;
+use crate::GraphKind;
 use highwater_protocol::{Event, NodeId, Time, Work};
 use highwater_sim::{Run, TraceEvent};
 use std::collections::BTreeMap;
@@ -9,13 +9,15 @@ use std::collections::BTreeMap;
 const SECOND: u64 = 1_000_000;
 
 /// By metric and broker, a value for each second in which something happened.
-type Seconds = BTreeMap<(MetricValue, NodeId), BTreeMap<u64, u64>>;
+type Seconds = BTreeMap<(GraphKind, NodeId), BTreeMap<u64, u64>>;
 
 /// Kafka keeps averages of the last minute and histograms. Here each value is that of the second
 /// before: how much of the time handlers had nothing to do in percent, and the longest times.
 pub(super) fn of_threads(run: &Run, steps: &mut Steps) {
     let mut longest = Seconds::new();
+    let brokers = run.history().brokers.iter().map(|own| (GraphKind::IdleHandlers, own.broker));
     let mut busy = Seconds::new();
+    brokers.for_each(|key| _ = busy.entry(key).or_default());
     for (_, fact) in &run.trace().facts {
         let TraceEvent::Node(Event::Worked { work, waited, worked }) = fact.event else { continue };
         if matches!(work, Work::Replication | Work::Metadata) {
@@ -24,15 +26,15 @@ pub(super) fn of_threads(run: &Run, steps: &mut Steps) {
         let (node, done, worked) = (fact.node, fact.time.0, u64::from(worked));
         let taken = done - worked;
         if waited.0 > 0 {
-            let size = steps.entry((MetricValue::QueuedRequests, node)).or_default();
+            let size = steps.entry((GraphKind::QueuedRequests, node)).or_default();
             size.extend([(Time(taken - waited.0), 1), (Time(taken), -1)]);
         }
-        let times: &[(MetricValue, u64)] = match work {
+        let times: &[(GraphKind, u64)] = match work {
             Work::Produce => &[
-                (MetricValue::ProduceQueueTime, waited.as_millis()),
-                (MetricValue::ProduceLocalTime, worked / 1_000),
+                (GraphKind::ProduceQueueTime, waited.as_millis()),
+                (GraphKind::ProduceLocalTime, worked / 1_000),
             ],
-            Work::FollowerFetch => &[(MetricValue::FetchQueueTime, waited.as_millis())],
+            Work::FollowerFetch => &[(GraphKind::FetchQueueTime, waited.as_millis())],
             _ => &[],
         };
         for (what, time) in times {
@@ -40,7 +42,7 @@ pub(super) fn of_threads(run: &Run, steps: &mut Steps) {
             let second = second.or_default();
             *second = (*second).max(*time);
         }
-        let busy = busy.entry((MetricValue::IdleHandlers, node)).or_default();
+        let busy = busy.entry((GraphKind::IdleHandlers, node)).or_default();
         for second in taken / SECOND..=done / SECOND {
             let within = done.min((second + 1) * SECOND) - taken.max(second * SECOND);
             *busy.entry(second).or_default() += within;
@@ -60,7 +62,7 @@ pub(super) fn of_threads(run: &Run, steps: &mut Steps) {
 /// Values by second as steps: each is known when its second is over, and `usual` in between.
 fn add(
     steps: &mut Steps,
-    key: (MetricValue, NodeId),
+    key: (GraphKind, NodeId),
     usual: i64,
     seconds: impl Iterator<Item = (u64, i64)>,
 ) {

@@ -1,7 +1,7 @@
 //! Log directories and replicas that are out of reach since a disk failed (KIP-112).
 
-use super::MetricValue;
 use super::timeline::Steps;
+use crate::GraphKind;
 use highwater_protocol::{Event, NodeId};
 use highwater_sim::schedule::Action;
 use highwater_sim::{Run, TraceEvent, WorldEvent};
@@ -15,11 +15,11 @@ type Dirs = BTreeSet<u8>;
 /// replicas in it, and counts the directory only.
 pub(super) fn of_disks(run: &Run, steps: &mut Steps) {
     let mut dead: BTreeMap<NodeId, Dirs> = BTreeMap::new();
-    let mut reported: BTreeMap<(MetricValue, NodeId), i64> = BTreeMap::new();
+    let mut reported: BTreeMap<(GraphKind, NodeId), i64> = BTreeMap::new();
     for (_, fact) in &run.trace().facts {
         let node = fact.node;
         let last = |what| reported.get(&(what, node)).copied().unwrap_or(0);
-        let now: &[(MetricValue, i64)] = match fact.event {
+        let now: &[(GraphKind, i64)] = match fact.event {
             TraceEvent::World(WorldEvent::Action(index)) => {
                 note(&run.schedule().actions[index as usize].action, node, &mut dead);
                 &[]
@@ -28,16 +28,16 @@ pub(super) fn of_disks(run: &Run, steps: &mut Steps) {
                 let spec = run.schedule().broker(node);
                 let places = spec.map_or(0, |broker| broker.config.log_dirs);
                 let missing = dead.entry(node).or_default().range(..places).count();
-                &[(MetricValue::OfflineDirs, missing as i64)]
+                &[(GraphKind::OfflineDirs, missing as i64)]
             }
             TraceEvent::World(WorldEvent::ProcessDown) => {
-                &[(MetricValue::OfflineDirs, 0), (MetricValue::OfflineReplicas, 0)]
+                &[(GraphKind::OfflineDirs, 0), (GraphKind::OfflineReplicas, 0)]
             }
             TraceEvent::Node(Event::LogDirFailed { .. }) => {
-                &[(MetricValue::OfflineDirs, last(MetricValue::OfflineDirs) + 1)]
+                &[(GraphKind::OfflineDirs, last(GraphKind::OfflineDirs) + 1)]
             }
             TraceEvent::Node(Event::ReplicaOffline { .. } | Event::ReplicaStranded { .. }) => {
-                &[(MetricValue::OfflineReplicas, last(MetricValue::OfflineReplicas) + 1)]
+                &[(GraphKind::OfflineReplicas, last(GraphKind::OfflineReplicas) + 1)]
             }
             _ => &[],
         };

@@ -10,15 +10,15 @@ mod lag;
 mod threads;
 mod timeline;
 
-pub use timeline::{Timeline, moved};
+pub use timeline::{Timeline, all};
 
-use MetricValue as V;
+use crate::line::{Line, Summary};
+use crate::{GraphKind, GraphKind as V, Unit};
 use ReportedIn::{KRaft, ZooKeeper};
 use highwater_protocol::Time;
 use highwater_scenario::generation::{Generation, Version, name_of};
-use highwater_scenario::{Names, Plan};
-use highwater_sim::Run;
-use serde::Serialize;
+use highwater_sim::Series;
+use highwater_words::Lang;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Metric {
@@ -27,13 +27,11 @@ pub struct Metric {
     since: Version,
     reported_in: ReportedIn,
     pub kind: Kind,
-    what: MetricValue,
+    pub what: GraphKind,
 }
 
 /// How a metric moves.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "MetricKind"))]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
     Gauge,
     /// Marks so far: what a meter's `Count` is. A broker's begins again when it restarts.
@@ -45,49 +43,6 @@ enum ReportedIn {
     Any,
     ZooKeeper,
     KRaft,
-}
-
-/// The value behind a metric. Those up to [`MetricValue::OfflineDirs`] are about a whole broker.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum MetricValue {
-    UnderReplicated,
-    UnderMinIsr,
-    AtMinIsr,
-    Leaders,
-    Replicas,
-    IsrShrinks,
-    IsrExpands,
-    FailedIsrUpdates,
-    MaxLag,
-    SessionsLost,
-    IdleHandlers,
-    QueuedRequests,
-    ProduceQueueTime,
-    ProduceLocalTime,
-    FetchQueueTime,
-    OfflineReplicas,
-    OfflineDirs,
-    Offline,
-    Imbalance,
-    ActiveController,
-    FencedBrokers,
-    ActiveBrokers,
-    UncleanElections,
-    EligibleElections,
-}
-
-/// One of Kafka's metrics, at one node.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-pub struct MetricReport {
-    /// Kafka's name of the metric.
-    pub name: String,
-    /// Broker or controller that reports it.
-    pub node: String,
-    /// `gauge` for a value, `count` for a count. A broker's count begins at 0 with each start.
-    pub kind: Kind,
-    /// Time and new value of each change; -1 while the process is down.
-    pub points: Vec<[i64; 2]>,
 }
 
 impl Metric {
@@ -124,8 +79,8 @@ impl Metric {
     }
 
     /// Whether each broker has one of its own; else it is the controller's.
-    pub(crate) fn is_of_brokers(&self) -> bool {
-        self.what <= MetricValue::OfflineDirs
+    fn is_of_brokers(&self) -> bool {
+        self.what <= GraphKind::OfflineDirs
     }
 }
 
@@ -185,17 +140,42 @@ const METRICS: &[Metric] = &[
         .kept(KRaft),
 ];
 
-/// The metrics whose values changed during the run, by name and node.
-pub(crate) fn metrics(plan: &Plan, run: &Run, names: &Names) -> Vec<MetricReport> {
-    let report = |timeline: Timeline| {
-        let node = timeline.broker.unwrap_or(run.schedule().controller);
-        let point = |(time, value): (Time, i64)| [i64::try_from(time.0).unwrap_or(i64::MAX), value];
-        MetricReport {
-            name: timeline.metric.mbean(),
-            node: names.node(node),
-            kind: timeline.metric.kind,
-            points: timeline.values.iter().map(point).collect(),
+/// A count that goes on where a restart has set it back.
+fn without_restarts(counts: &Series) -> Series {
+    let (mut total, mut before) = (0, 0);
+    let each = counts.iter().map(|(time, count)| {
+        total += (count - std::mem::replace(&mut before, count)).max(0);
+        (time, total)
+    });
+    each.collect()
+}
+
+/// A line for each node that reports a metric. Where that makes sense, their sum comes first.
+pub(crate) fn lines(all: &[Timeline], kind: GraphKind, end: Time, lang: Lang) -> Vec<Line> {
+    let words = highwater_words::graph(lang);
+    let of_node = |timeline: &Timeline| {
+        let broker = timeline.broker.map(|id| highwater_words::chart(lang).broker(&id.to_string()));
+        let name = broker.as_deref().unwrap_or(words.controller);
+        let factor = if kind.unit() == Unit::Time { 1_000 } else { 1 };
+        let points = timeline.values.iter();
+        let line =
+            Line::new(name, &mut points.map(|(time, it)| (time, (it >= 0).then_some(it * factor))));
+        match kind {
+            _ if kind.unit() == Unit::PerSecond => {
+                let events = without_restarts(&line.values);
+                let rate = Line::rate(name, end, &|time| events.at(time).unwrap_or(0));
+                let times = [rate.changes(), line.changes()].concat();
+                Line::sampled(name, times, &|time| line.at(time).and(rate.at(time)))
+                    .with(Summary::Mean)
+            }
+            V::IdleHandlers | V::ActiveController | V::ActiveBrokers => line.with(Summary::Lowest),
+            _ => line,
         }
     };
-    moved(plan, run).into_iter().map(report).collect()
+    let mut lines = Vec::from_iter(all.iter().filter(|it| it.metric.what == kind).map(of_node));
+    let adds_up = kind != V::MaxLag && matches!(kind.unit(), Unit::Count | Unit::PerSecond);
+    if adds_up && lines.len() > 1 {
+        lines.insert(0, Line::sum(words.all_brokers, &lines));
+    }
+    lines
 }
