@@ -102,7 +102,10 @@ impl OfHarm {
             }
             OfHarm::Outage { kind, ref clients } => {
                 let text = label(kind, &with.length(), chart);
-                of_clients(kind, clients, text.into(), with).or(with.length())
+                // A length alone would read as that of an outage.
+                let least =
+                    if kind == Kind::Slow { chart.mark_only_slow.into() } else { with.length() };
+                of_clients(kind, clients, text.into(), with).or(least)
             }
             OfHarm::Phase { waiter, ref holdup } => held_up(waiter, holdup, with),
             OfHarm::OutFor(Waiter::Producer(_), _, length) => {

@@ -21,7 +21,7 @@ pub(super) enum Mark {
 type Section = (Text, &'static [(Mark, Text)]);
 
 /// Signs, lines, areas and bars, panel by panel.
-pub(super) const SECTIONS: [Section; 8] = [
+pub(super) const SECTIONS: [Section; 9] = [
     (
         |t| t.actions_heading,
         &[
@@ -87,6 +87,7 @@ pub(super) const SECTIONS: [Section; 8] = [
             (Mark::Field(Class::Rebalance), |t| t.rebalance),
         ],
     ),
+    (|t| t.further_heading, &[(Mark::Line(Class::Limit), |t| t.limit)]),
     (
         |t| t.overview_heading,
         &[

@@ -55,7 +55,7 @@ fn handlers_without_work_are_idle() {
 fn a_spike_survives_any_zoom() {
     let run = run("topic t replicas=[1,2]\nproducer web acks=1 rate=20/s
 at 1801.2s pause broker 2 for 360ms\nrun 1h");
-    let spike = 1_801_550_000;
+    let spike = 1_801_556_000;
     for (half, width) in [(1_700_000_000, 260), (60_000_000, 960), (200_000, 960), (500, 400)] {
         let window = Some((Time(spike - half), Time(spike + half)));
         let options = Options { window, width, ..Options::default() };

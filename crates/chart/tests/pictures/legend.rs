@@ -8,7 +8,7 @@ use highwater_chart::{
 use highwater_scenario::presets;
 
 /// What needs no explanation: the ground, axes and grids; and texts, which say what they mean.
-const PLAIN: [Class; 12] = [
+const PLAIN: [Class; 18] = [
     Class::OverviewRow,
     Class::IsrPlot,
     Class::OffsetsPlot,
@@ -19,6 +19,13 @@ const PLAIN: [Class; 12] = [
     Class::Track,
     // The line of a client, with its name beside it.
     Class::Lane,
+    // The lines of a further chart, which names them itself.
+    Class::Graph1,
+    Class::Graph2,
+    Class::Graph3,
+    Class::Graph4,
+    Class::Graph5,
+    Class::GraphLoss,
     // Pointed at, never drawn.
     Class::DotFaint,
     Class::FallMark,

@@ -241,9 +241,10 @@ fn type_of(schema: &Value) -> String {
         return schema["const"].to_string();
     }
     let one = |kind: &Value| match kind.as_str() {
-        Some("integer") => "number".to_owned(),
+        Some("integer" | "number") => "number".to_owned(),
         Some("array") => match type_of(&schema["items"]) {
             item if schema["maxItems"] == 2 => format!("[{item}, {item}]"),
+            item if item.contains('|') => format!("({item})[]"),
             item => format!("{item}[]"),
         },
         Some("object") => format!("Record<string, {}>", type_of(&schema["additionalProperties"])),

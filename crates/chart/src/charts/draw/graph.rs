@@ -113,7 +113,9 @@ fn name_lines(
     };
     heading.map(|text| write(frame, Class::SideTitle, text, [0.0, 10.0]));
     for (place, (line, _)) in prepared.lines().enumerate() {
-        let own = write(frame, Class::RowName, &line.name, [SAMPLE, slot]);
+        let name =
+            if frame.extras.has_clock { &frame.words.says(&line.name, "") } else { &line.name };
+        let own = write(frame, Class::RowName, name.trim_end(), [SAMPLE, slot]);
         let sample = vec![(own.x, own.y + 8.0), (own.x + SAMPLE - 4.0, own.y + 8.0)];
         frame.picture.push(class_of(prepared, place), Shape::Line(sample));
         slots.push(Rect { x: own.right() - slot + 4.0, width: slot - 4.0, ..own });
@@ -225,7 +227,7 @@ impl Canvas<'_, '_> {
             self.frame.noted(Class::Limit, line, text.clone());
             self.label(Class::LimitLabel, (rect.right(), y), text);
         }
-        self.label_peaks(&lines.concat().concat(), &shaded);
+        self.label_peaks(lines.concat().concat());
         let mut labels = self.frame.picture.items.split_off(below);
         let is_line = |item: &mut crate::shapes::Item| matches!(item.shape, Shape::Line(_));
         self.frame.picture.items.extend(labels.extract_if(.., is_line));
@@ -274,23 +276,27 @@ impl Canvas<'_, '_> {
         }
     }
 
-    /// Labels the highest value, and the highest one outside the outages if that stands out.
-    fn label_peaks(&mut self, points: &Points, bands: &[Rect]) {
-        let is_outside =
-            |x: f64| bands.iter().all(|band| !(band.x - 2.0..band.right() + 2.0).contains(&x));
-        let highest = |counts: &dyn Fn(f64) -> bool| {
-            points.iter().filter(|it| counts(it.0)).map(|it| it.1).fold(0.0, f64::max)
-        };
-        let (first, second) = (highest(&|_| true), highest(&is_outside));
-        let lowest = points.iter().map(|it| it.1).fold(first, f64::min);
-        let stands_out =
-            second < first && self.scale.share(second) > self.scale.share(lowest) + 0.3;
-        for peak in [first].into_iter().chain(stands_out.then_some(second)).filter(|it| *it > 0.0) {
-            let is_start = |it: &(f64, f64)| it.1 == peak && (peak == first || is_outside(it.0));
-            let level = points.iter().skip_while(|it| !is_start(it)).take_while(|it| it.1 == peak);
-            let (left, right) = level.fold((f64::MAX, 0.0), |(left, _), it| (it.0.min(left), it.0));
+    /// Labels the highest peak, and the highest one beside that if it stands out.
+    fn label_peaks(&mut self, mut points: Points) {
+        let lowest = points.iter().map(|it| it.1).fold(f64::MAX, f64::min);
+        let mut least = 0.0;
+        for _ in 0..2 {
+            let peak = points.iter().map(|it| it.1).fold(0.0, f64::max);
+            let start = points.iter().position(|it| it.1 == peak);
+            let Some(start) = start.filter(|_| peak > 0.0 && self.scale.share(peak) > least) else {
+                return;
+            };
+            let level = points[start..].iter().take_while(|it| it.1 == peak).last();
+            let middle = level.map_or(0.0, |last| (points[start].0 + last.0) / 2.0);
             let text = value_text(self.prepared.graph.kind.unit(), peak as i64);
-            self.label(Class::OnBand, ((left + right) / 2.0, self.y_of(peak)), &text);
+            self.label(Class::OnBand, (middle, self.y_of(peak)), &text);
+            least = (self.scale.share(lowest) + self.scale.share(peak)) / 2.0;
+            let is_high = |it: &&(f64, f64)| self.scale.share(it.1) >= least;
+            let (before, after) = (points[..=start].iter().rev(), points[start..].iter());
+            let ends = before.take_while(is_high).chain(after.take_while(is_high));
+            let (left, right) =
+                ends.fold((middle, middle), |(left, right), it| (it.0.min(left), it.0.max(right)));
+            points.retain(|it| it.1 < peak && !(left..=right).contains(&it.0));
         }
     }
 
