@@ -87,7 +87,7 @@ test("the tables of Logs and Controller are not cut after one row", async ({ pag
 
 test("faults that the run doesn't reach are named beside the axis", async ({ page, url }) => {
   await open(page, url + link(`${GROUP}at 40s pause broker 2 for 2s\nat 41s crash broker 3\n`));
-  await page.locator(by("faults")).getByText("2 later faults").waitFor();
+  await page.locator(ui.faultTrack).getByText("2 later faults").waitFor();
   await fitsAcross(page);
 });
 

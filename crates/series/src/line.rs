@@ -58,7 +58,8 @@ impl Line {
     pub(crate) fn rate(name: &str, end: Time, count_at: &dyn Fn(Time) -> i64) -> Line {
         let mut before = 0;
         let mut rises = steps(end, Micros::from_secs(1)).map(|(from, to)| {
-            let count = count_at(Time(to.0 - 1));
+            // The run's last instant belongs to a second that it doesn't have.
+            let count = count_at(Time(to.min(end).0.saturating_sub(1)));
             (from, Some(count - std::mem::replace(&mut before, count)))
         });
         Line::new(name, &mut rises).with(Summary::Mean)

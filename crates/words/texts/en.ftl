@@ -3295,6 +3295,7 @@ graph-changed = Kafka's metrics that changed
 graph-unchanged = Kafka's metrics that didn't change
 # $name, $time
 graph-changes-at = { $name }, first at { $time }
+graph-no-value = no value
 graph-time = time
 graph-more = { $count } more in the CSV
 # $chart, $line, $lowest, $highest
@@ -7620,6 +7621,7 @@ remedy-the-read-outage = the longest read outage
 remedy-the-p99-latency = the p99 latency
 remedy-the-max-latency = the highest latency
 remedy-the-max-lag = the highest lag
+remedy-within-limit = { $what } is within your limit then
 remedy-limit-holds = your limit holds then
 remedy-still-over = { $gain }, still over your limit
 remedy-the-records = the harm

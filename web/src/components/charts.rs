@@ -94,7 +94,7 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
             data-from-us={window.map(|it| it.0.0.to_string())}
             data-to-us={window.map(|it| it.1.0.to_string())}>
             if !props.is_fixed && !ui.embed {
-                { graphs::add(&ui, props.overlay == Some(Overlay::Graphs)) }
+                { graphs::add(&ui, props.overlay == Some(Overlay::Graphs), further.len()) }
             }
             <div class="plot" onpointerdown={field.pointer(Step::Down)}
                 onpointermove={field.pointer(Step::Move)} onpointerup={field.pointer(Step::Up)}

@@ -41,6 +41,7 @@ fn a_broker_that_is_down_has_a_gap() {
     let [before, after] = paths(&chart, Class::Graph4)[..] else { panic!("broker 3 has a gap") };
     let second = |(x, _): &(f64, f64)| (chart.axis.time_at(*x).0 as f64 / 1e6).round();
     assert_eq!([before.last(), after.first()].map(|it| it.map(second)), [Some(45.0), Some(65.0)]);
+    assert_eq!(said(&chart, &[Class::OnTint]), ["broker 3: no value"]);
     assert_eq!(paths(&chart, Class::Graph2).len(), 1);
     assert_eq!(said(&chart, &[Class::OnBand]), ["2"]);
 }
@@ -62,6 +63,16 @@ at 1801.2s pause broker 2 for 360ms\nrun 1h");
         let chart = draw(&run, GraphKind::FollowerLag, options);
         assert_eq!(said(&chart, &[Class::OnBand]), ["8"], "{half}");
     }
+}
+
+#[test]
+fn an_offset_below_the_scale_is_not_drawn_at_its_edge() {
+    let window = Some((Time(54_500_000), Time(56_000_000)));
+    let options = Options { window, ..Options::default() };
+    let chart =
+        run(SLOW_THEN_DOWN).charts().draw(&options, &mut Cache::default(), Extras::default());
+    assert!(chart.panel(PanelKind::Offsets).unwrap().scale.unwrap().low > 2_500.0);
+    assert!(chart.items.iter().all(|item| item.class != Class::GroupOffset));
 }
 
 #[test]

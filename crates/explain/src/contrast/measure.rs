@@ -70,6 +70,10 @@ impl Measure {
         !matches!(self, Measure::Harm(kind) if !kind.is_time())
     }
 
+    fn is_limit(self) -> bool {
+        matches!(self, Measure::Harm(kind) if kind.is_limit())
+    }
+
     /// Times that differ by less than a twentieth, or than a millisecond, are equal.
     pub(crate) fn trend(self, before: u64, after: u64) -> Ordering {
         let is_near = self.is_time() && before.abs_diff(after) <= (before / 20).max(1_000);
@@ -100,6 +104,8 @@ impl Measure {
         let amount = self.amount(cards);
         let mut open = cards.totals.iter().filter(|total| total.is_open && total.amount == amount);
         match self.is_time() {
+            // The value within a limit isn't zero.
+            _ if self.is_limit() && amount == 0 => "–".to_owned(),
             true if open.any(|total| Measure::of(total.rank.kind) == self) => {
                 format!("≥ {}", rough_duration(Micros(amount)))
             }
@@ -156,7 +162,10 @@ impl Pair<'_> {
 
     pub(crate) fn row(self, measure: Measure, lang: Lang) -> Row {
         let name = measure.name(lang).to_owned();
-        Row { name, cells: self.cells(measure), trend: self.trend(measure) }
+        // Green would read as a limit that holds.
+        let is_still_over = measure.is_limit() && measure.amount(self.after) > 0;
+        let best = if is_still_over { Ordering::Equal } else { Ordering::Less };
+        Row { name, cells: self.cells(measure), trend: self.trend(measure).max(best) }
     }
 
     /// The times that have grown for one client, although they haven't for the worst.

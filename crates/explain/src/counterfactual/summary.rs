@@ -342,6 +342,7 @@ impl AdviceWriter<'_> {
         let [from, to] = amounts.map(|amount| harms::amount(harm.kind, amount));
         let text = match left > 0 || is_of_one {
             true => t.reduces(harms::noun(harm.kind, t), &from, &to),
+            false if harm.kind.is_limit() => t.within_limit(harms::noun(harm.kind, t)),
             false => harms::cured(harm.kind, t).to_owned(),
         };
         let text = if left > 0 && harm.kind.is_limit() { t.still_over(&text) } else { text };

@@ -79,8 +79,10 @@ fn of_writes(watched: &Watched, claims: &mut Claims) {
     let (case, end) = (watched.case, watched.full.now());
     let latency = watched.graph(GraphKind::Latency, PartitionId(0));
     let mut counts: BTreeMap<&str, Seconds> = BTreeMap::new();
-    let mut count = |outcome, time| {
-        *counts.entry(outcome).or_default().entry(watched.second(time)).or_default() += 1;
+    let mut count = |outcome, time: Time| {
+        if time < end {
+            *counts.entry(outcome).or_default().entry(watched.second(time)).or_default() += 1;
+        }
     };
     for (index, spec) in case.run.schedule().producers.iter().enumerate() {
         let (mut acknowledged, mut others) = (Seconds::new(), Seconds::new());
@@ -242,7 +244,8 @@ fn of_table(watched: &Watched, claims: &mut Claims) {
             claims.check("a table's highest", found == wanted, &(&line.name, found, wanted));
         }
     }
-    let sent: u64 = watched.case.outcome.producers.iter().map(|own| own.produced).sum();
+    let records = (0..watched.case.ledger.producers.len()).flat_map(|it| watched.records(it));
+    let sent = records.filter(|(_, (sent, _))| *sent < watched.full.now()).count();
     if let Some(column) = table(&[Records], 1_000).get(1) {
         let sum: i64 = column.values.iter().flatten().map(|value| value.0).sum();
         claims.check("a table's sum", sum == sent as i64 * 1_000, &(sum, sent));

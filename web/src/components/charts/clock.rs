@@ -59,7 +59,7 @@ impl Pill {
                     { for drawing.clock_line(x).into_iter().map(piece) }
                 </div>
                 if !drawing.graphs.is_empty() {
-                    <b class="pill" style={format!("{style};--axis:{}px", Num(drawing.bottom))}
+                    <b class="last-pill" style={format!("{style};--axis:{}px", Num(drawing.bottom))}
                         aria-hidden="true">{ &self.words }</b>
                 }
                 <b class="pill" {style} aria-hidden="true">{ &self.words }</b>

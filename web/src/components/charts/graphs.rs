@@ -6,13 +6,15 @@ use crate::store::Ui;
 use crate::view::{GraphButtons, MenuOf};
 use yew::prelude::*;
 
-pub(super) fn add(ui: &Ui, is_open: bool) -> Html {
+/// It also tells how many charts there are to scroll to.
+pub(super) fn add(ui: &Ui, is_open: bool, below: usize) -> Html {
     let toggle = ui.say(Msg::Open((!is_open).then_some(Overlay::Graphs)));
     html! {
         <div class="add-chart">
             <button class="link opens" onclick={toggle} aria-haspopup="dialog"
                 aria-expanded={is_open.to_string()} data-testid="add-chart">
                 { "+ " }{ highwater_words::graph(ui.lang).add }
+                if below > 0 { { format!(" ({below} ↓)") } }
             </button>
             if is_open { <TreeMenu of={MenuOf::Graphs} opener="[data-testid=add-chart]" /> }
         </div>

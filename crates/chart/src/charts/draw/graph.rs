@@ -12,16 +12,14 @@ use crate::pyramid::Pyramid;
 use crate::scale::{ValueScale, clamped, nice_step, nice_time_step};
 use crate::shapes::{Anchor, Class, Panel, Rect, Shape};
 use highwater_protocol::Time;
-use highwater_series::{GraphKind, Line, Unit};
-use highwater_sim::ledger::{Interval, clipped};
+use highwater_series::{Graph, GraphKind, Line, Unit};
+use highwater_sim::ledger::{Interval, clipped, without};
 use highwater_words::count;
 use std::rc::Rc;
 
-const HEIGHT: f64 = 84.0;
+const HEIGHT: f64 = 92.0;
 /// Kept free above the scale, for the labels of peaks.
 const HEADROOM: f64 = 16.0;
-/// Each line lies so much lower than the one before, so that none hides another or its gaps.
-const APART: f64 = 2.0;
 /// The piece of a line before its name, and the room for a value after that.
 const SAMPLE: f64 = 20.0;
 const SLOT: f64 = 56.0;
@@ -206,7 +204,7 @@ struct Canvas<'a, 'f> {
 
 impl Canvas<'_, '_> {
     fn y_of(&self, value: f64) -> f64 {
-        let bottom = self.rect.bottom() - APART * LINES_MAX as f64;
+        let bottom = self.rect.bottom() - LINE - 2.0;
         bottom - self.scale.share(value) * (bottom - self.rect.y - HEADROOM)
     }
 
@@ -219,6 +217,7 @@ impl Canvas<'_, '_> {
         shaded.dedup_by(|next, last| (next.x - last.x).abs() < 1.0 && next.width <= last.width);
         shaded.iter().for_each(|it| self.frame.picture.push(Class::Outage, Shape::Rect(*it)));
         let lines = Vec::from_iter(prepared.lines().map(|(line, own)| self.paths(line, own)));
+        self.mark_gaps();
         let below = self.frame.picture.items.len();
         self.grid();
         for (value, text) in &prepared.graph.limits {
@@ -231,11 +230,9 @@ impl Canvas<'_, '_> {
         let mut labels = self.frame.picture.items.split_off(below);
         let is_line = |item: &mut crate::shapes::Item| matches!(item.shape, Shape::Line(_));
         self.frame.picture.items.extend(labels.extract_if(.., is_line));
-        // Beside a limit, each line must be at its exact height.
-        let apart = if prepared.graph.limits.is_empty() { APART } else { 0.0 };
         for (place, paths) in lines.into_iter().enumerate().rev() {
             for mut path in paths {
-                path.iter_mut().for_each(|it| it.1 = self.y_of(it.1) + apart * place as f64);
+                path.iter_mut().for_each(|it| it.1 = self.y_of(it.1));
                 self.frame.picture.push(class_of(prepared, place), Shape::Line(path));
             }
         }
@@ -259,6 +256,25 @@ impl Canvas<'_, '_> {
         pieces.filter_map(path).collect()
     }
 
+    /// Other lines can hide a broker's gap, so it has a bar below the scale.
+    fn mark_gaps(&mut self) {
+        let Graph { kind, .. } = self.prepared.graph;
+        let row = Rect { y: self.rect.bottom() - LINE, height: LINE - 1.0, ..self.rect };
+        let no_value = highwater_words::graph(self.frame.options.language).no_value;
+        let mut bars: Vec<(Rect, [String; 2])> = Vec::new();
+        for (line, _) in self.prepared.lines().filter(|_| kind.is_metric()) {
+            let text = self.frame.words.says(&line.name, no_value);
+            for gap in without(&[self.window], &line.known) {
+                let bar = self.frame.stretch(row, gap, 2.0);
+                self.frame.noted(Class::Mixed, Shape::Rect(bar), text.clone());
+                if !bars.iter().any(|other| other.0.overlaps(&bar)) {
+                    bars.push((bar, [text.clone(), line.name.clone()]));
+                }
+            }
+        }
+        bars.iter().for_each(|(bar, texts)| self.frame.write_on(Class::OnTint, texts, *bar));
+    }
+
     /// Where the gutter is too narrow, only the highest tick has a label, within the plot.
     fn grid(&mut self) {
         let (rect, mut free) = (self.rect, f64::MIN);
@@ -280,6 +296,15 @@ impl Canvas<'_, '_> {
     fn label_peaks(&mut self, mut points: Points) {
         let lowest = points.iter().map(|it| it.1).fold(f64::MAX, f64::min);
         let mut least = 0.0;
+        // Of a share, the dip matters.
+        if self.prepared.graph.kind.unit() == Unit::Percent {
+            let Some(&(x, _)) = points.iter().find(|it| it.1 == lowest) else { return };
+            return self.label(
+                Class::OnBand,
+                (x, self.y_of(lowest)),
+                &value_text(Unit::Percent, lowest as i64),
+            );
+        }
         for _ in 0..2 {
             let peak = points.iter().map(|it| it.1).fold(0.0, f64::max);
             let start = points.iter().position(|it| it.1 == peak);

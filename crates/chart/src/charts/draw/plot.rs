@@ -140,7 +140,7 @@ pub(super) fn grid(frame: &mut Frame, rect: Rect, scale: ValueScale, labels: &[R
 }
 
 impl Canvas<'_, '_> {
-    /// What is outside the scale runs along its edge.
+    /// What is outside the scale is at its edge.
     fn y_of(&self, offset: i64) -> f64 {
         clamped(self.scale.y_of(offset), self.scale.top, self.scale.bottom)
     }
@@ -177,6 +177,17 @@ impl Canvas<'_, '_> {
                 path.splice(0..0, [(start, y), (first, y)]);
             }
         }
+        // Along the edge of the scale, a reader's line would show an offset that it doesn't have.
+        let (least, most) = (self.scale.low, self.scale.high);
+        let axis = self.frame.picture.axis;
+        let is_within = |one: &(f64, f64), next: &(f64, f64)| {
+            let value = line.at(axis.time_at((one.0 + next.0) / 2.0));
+            let is_at_edge =
+                one.1 == next.1 && [self.scale.top, self.scale.bottom].contains(&one.1);
+            !is_at_edge || value.is_none_or(|value| (least..=most).contains(&(value as f64)))
+        };
+        let pieces = paths.iter().flat_map(|path| path.chunk_by(is_within));
+        let mut paths = Vec::from_iter(pieces.map(<[_]>::to_vec));
         paths.retain(|path| path.len() > 1);
         paths
     }

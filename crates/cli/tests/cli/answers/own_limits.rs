@@ -21,8 +21,12 @@ fn a_normal_failover_that_exceeds_a_limit_needs_a_change() {
         .begins("The longest write outage of producer web was 8.4 s, and your limit is 5 s.")
         .says(&["The leader, broker 1, was down", "< 5s, but it was 8.405146s"]);
     assert_eq!(cause(&script("5s"), "write_limit")["lines"], json!([4]));
-    ask("advise", &script("5s")).says(&["broker.session.timeout.ms=5s. Your limit holds then."]);
-    ask("advise", &script("3s")).says(&["broker.session.timeout.ms=3s. Your limit holds then."]);
+    ask("advise", &script("5s")).says(&[
+        "broker.session.timeout.ms=5s. The longest write outage is within your limit then.",
+    ]);
+    ask("advise", &script("3s")).says(&[
+        "broker.session.timeout.ms=3s. The longest write outage is within your limit then.",
+    ]);
     ask("advise", &script("1s")).says(&["still over your limit"]).lacks("holds then");
     verdict(&script("15s")).begins("Writes stopped for 8.4 s").lacks("limit");
     assert_eq!([judged(&script("5s")).0, judged(&script("15s")).0], [1, 0]);
@@ -51,7 +55,10 @@ fn a_limit_is_exceeded_without_any_other_harm() {
     assert_eq!((&limit["harm"], &limit["bound"]), (&json!("p99_limit"), &json!(200_000)));
     ask("advise", &script)
         .begins("The p99 latency of producer web was 303 ms, and your limit is 200 ms.")
-        .says(&["linger.ms (300 ms)", "Set linger.ms=0. Your limit holds then."]);
+        .says(&[
+            "linger.ms (300 ms)",
+            "Set linger.ms=0. The p99 latency is within your limit then.",
+        ]);
 }
 
 #[test]
@@ -71,7 +78,10 @@ fn lag_between_commits_has_its_own_reason() {
         on_three(&format!("producer web rate=200/s\n{GROUP}\nrun 30s\nexpect max lag < 500"));
     ask("advise", &script)
         .begins("The highest lag of group billing was 1,000, and your limit is 500.")
-        .says(&["commits only at intervals", "auto.commit.interval.ms=1s. Your limit holds then."]);
+        .says(&[
+            "commits only at intervals",
+            "auto.commit.interval.ms=1s. The highest lag is within your limit then.",
+        ]);
 }
 
 #[test]
@@ -84,7 +94,8 @@ fn a_crashed_member_exceeds_the_limits_of_its_group() {
     verdict(&script)
         .begins("The longest read outage of group billing was 45 s, and your limit is 20 s.")
         .says(&["Consumer app was down", "The highest lag of group billing was"]);
-    ask("advise", &script).says(&["session.timeout.ms=10s. Your limit holds then."]);
+    ask("advise", &script)
+        .says(&["session.timeout.ms=10s. The longest read outage is within your limit then."]);
     ask("compare", &script).says(&["Majority quorum"]);
 }
 

@@ -1,10 +1,11 @@
 //! The menu "Chart": the further charts, and the data of any chart.
 
-use super::rows::{button, rule, submenu};
+use super::rows::{button, disabled, rule, submenu};
 use super::{Menus, Rows};
 use crate::msg::Msg;
 use crate::text::figures::short_instant;
 use crate::view::MenuRow;
+use highwater_protocol::order;
 use highwater_series::GraphKind;
 
 impl Menus<'_> {
@@ -22,7 +23,8 @@ impl Menus<'_> {
             match own.filter_map(|own| own.first_change()).min() {
                 _ if !kind.is_metric() => rows.push(row(kind, "")),
                 Some(time) => {
-                    changed.push(row(kind, &words.changes_at(kind.word(), &short_instant(time))));
+                    let hint = words.changes_at(kind.word(), &short_instant(time));
+                    changed.push((time, row(kind, &hint)));
                 }
                 None => unchanged.push(row(kind, kind.word())),
             }
@@ -34,6 +36,11 @@ impl Menus<'_> {
         );
         saved.push(save("all", words.all));
         rows.push(rule());
+        if changed.is_empty() {
+            rows.push(disabled("ChangedMetrics", self.x.metrics_none, ""));
+        }
+        order::sort_by_key(&mut changed, |(time, _)| *time);
+        let changed = changed.into_iter().map(|(_, row)| row).collect();
         let more = [
             ("ChangedMetrics", words.changed, changed),
             ("OtherMetrics", words.unchanged, unchanged),
