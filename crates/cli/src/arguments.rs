@@ -4,6 +4,7 @@ mod drill;
 
 pub(crate) use drill::{Drill, DrillFormat};
 
+use crate::render::graphs;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 use highwater_chart::Theme;
@@ -439,7 +440,7 @@ pub(crate) struct Render {
     pub partition: Vec<String>,
     /// Further charts, e.g. latency,UnderReplicatedPartitions, or `main` for none (docs/charts.md
     /// lists them) [default: the one that shows the worst harm]
-    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = crate::render::graphs::name)]
+    #[arg(long, value_name = "NAME", value_delimiter = ',', value_parser = graphs::name)]
     pub charts: Vec<String>,
     /// Start of the picture, e.g. 5s
     #[arg(long, value_name = "TIME", value_parser = time)]
