@@ -1294,6 +1294,8 @@ export interface Report {
   limits?: Limit[];
   /** Rolling restarts, broker by broker; only for scripts with `roll`. */
   restarts?: Restart[];
+  /** With `--every TIME`: the lines of all charts. */
+  series?: Series[];
   /** With `--at TIME`: the cluster at that instant. */
   state?: State;
   /** Sessions and controllers, only in versions with ZooKeeper. */
@@ -1425,6 +1427,22 @@ export interface Seeds {
   tried: number;
   /** How many of them had the harm. */
   harmed: number;
+}
+
+/** One line of a chart, with the values of its column in the CSV. */
+export interface Series {
+  /** Name of the chart, such as `latency` or `UnderReplicatedPartitions`. */
+  chart: string;
+  /** Such as `orders/0`, if the chart is about one partition. */
+  partition: string | null;
+  /** Name of the line in English, such as `web` or `broker 1`. */
+  name: string;
+  /** `ms`, `1/s` or `%`; empty for a count or an offset. */
+  unit: string;
+  /** Time from one value to the next. The first is at time 0. */
+  every_us: number;
+  /** Null where the line has a gap. */
+  values: (number | null)[];
 }
 
 /** How a session ended. */
@@ -1784,7 +1802,7 @@ export interface LinkOptions {
 }
 
 /** One of the charts. */
-export type Panel = "actions" | "overview" | "controllers" | "leaders" | "leader_count" | "replicas" | "isr" | "offsets" | "groups" | "producers";
+export type Panel = "actions" | "overview" | "controllers" | "leaders" | "leader_count" | "replicas" | "isr" | "offsets" | "groups" | "latency" | "delay" | "lag" | "followers" | "producers" | "outages" | "UnderReplicatedPartitions" | "UnderMinIsrPartitionCount" | "AtMinIsrPartitionCount" | "LeaderCount" | "PartitionCount" | "IsrShrinksPerSec" | "IsrExpandsPerSec" | "FailedIsrUpdatesPerSec" | "MaxLag" | "ZooKeeperExpiresPerSec" | "RequestHandlerAvgIdlePercent" | "RequestQueueSize" | "RequestQueueTimeMs-Produce" | "LocalTimeMs-Produce" | "RequestQueueTimeMs-FetchFollower" | "OfflineReplicaCount" | "OfflineLogDirectoryCount" | "OfflinePartitionsCount" | "PreferredReplicaImbalanceCount" | "ActiveControllerCount" | "FencedBrokerCount" | "ActiveBrokerCount" | "UncleanLeaderElectionsPerSec" | "ElectionFromEligibleLeaderReplicasPerSec";
 
 /** Options of `compare` and of `Simulation.readings`. */
 export interface PartitionOptions {
@@ -1812,6 +1830,16 @@ export interface SearchOptions {
   schedules?: number;
   /** Another number tries other schedules. */
   seed?: number;
+}
+
+/** Options of `Simulation.series` and `Simulation.csv`. */
+export interface SeriesOptions {
+  /** Time from one value to the next; by default a second. */
+  every_us?: number;
+  /** Of the CSV's headings. BCP 47: `en`, `zh-Hans`, `zh-Hant`. */
+  lang?: string;
+  /** Whose ISR, offsets and followers, such as `orders/0`; by default the one that fared worst. */
+  partition?: string;
 }
 
 /** Options of `Simulation.svg`. */
