@@ -1,13 +1,13 @@
 // Reads a figure's attributes, and finds those that it can't read.
 
 export const PARTS = ["verdict", "stage", "controls"];
-const PANELS = ["actions", "overview", "controllers", "leaders", "leader_count", "replicas", "isr", "offsets", "groups", "latency", "delay", "lag", "followers", "producers", "outages"];
 
 /**
- * Whether a word of `show` names a large chart. Kafka's metrics begin with a capital.
+ * Whether a word of `show` names a large chart. The engine knows their names.
  * @param {string} word
+ * @param {{ figureIgnored(name: string, value: string): string | undefined }} [engine]
  */
-export const isPanel = (word) => PANELS.includes(word) || /^[A-Z]/.test(word);
+export const isPanel = (word, engine) => ![...PARTS, "cluster", "timeline"].includes(word) && !engine?.figureIgnored("show", word);
 
 /** @param {string} words */
 export const split = (words) => words.split(/[\s,]+/).filter(Boolean);

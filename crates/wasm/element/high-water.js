@@ -315,7 +315,7 @@ class HighWater extends HTMLElement {
   }
 
   get #hasTimeline() {
-    return this.#shown.includes("timeline") && !this.#shown.some(isPanel);
+    return this.#shown.includes("timeline") && !this.#shown.some((word) => isPanel(word, this.#engine));
   }
 
   /** Tells the run what the figure shows. Returns the instant that shows most; nothing if the script has no topic. */
@@ -517,7 +517,7 @@ class HighWater extends HTMLElement {
     this.#part("a").hidden = (this.getAttribute("playground") ?? playground) === undefined || this.#panes !== undefined;
     this.#compare();
     this.#tour.connect(shown.includes("controls") ? run : undefined, this.#language);
-    const panels = shown.filter((word) => isPanel(word) && !this.#engine.figureIgnored("show", word));
+    const panels = shown.filter((word) => isPanel(word, this.#engine));
     chart.hidden = !isSmall && !panels.length;
     const width = this.#part("#timed").clientWidth;
     const keepsHeight = (this.#width ?? width) === width && !stage.hidden;
