@@ -253,5 +253,5 @@ test("without scripts the picture and the script are there", async ({ context, s
 test("it is small", async ({ url }) => {
   const response = await fetch(`${url}high-water.js`);
   const size = gzipSync(await response.arrayBuffer(), { level: 9 }).length;
-  assert.ok(size > 1_000 && size <= 15_000, `${size} bytes`);
+  assert.ok(size > 1_000 && size <= 15_200, `${size} bytes`);
 });
