@@ -14,7 +14,7 @@ const TOLERANCE = 0.03;
  */
 export function holdStated(files, first) {
   /** The files of each row, in order. */
-  const rows = [/^index\.html$/, first, /^editor\.js$/, /^markdown/, /^images/, /^(reading\.js|readers(\.js|_bg\.wasm))$/, /^high-water\.js$/, /^highwater_figure(\.js|_bg)/, /^highwater_figure_zh-Hans/];
+  const rows = [/^index\.html$/, first, /^editor\.js$/, /^markdown/, /^images/, /^sweep/, /^(reading\.js|readers(\.js|_bg\.wasm))$/, /^high-water\.js$/, /^highwater_figure(\.js|_bg)/, /^highwater_figure_zh-Hans/];
   const [, table] = readFileSync(DOCUMENT, "utf8").split(/^## /m);
   const stated = [...table.matchAll(ROW)];
   if (stated.length !== rows.length) throw new Error(`${DOCUMENT} states ${stated.length} sizes, and ${rows.length} are measured`);

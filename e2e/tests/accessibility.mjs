@@ -75,8 +75,16 @@ test("no violation on a desk, light and dark", async ({ page, url }) => {
   await page.waitForSelector(`${by("sweep")}[data-finished="true"]`);
   await lookInBoth(page, "all values of a setting", found);
   await use(page, `${ui.sweepCell}.bad >> nth=-1`).click();
+  await use(page, ui.sweepWatch).click();
   await page.waitForSelector(by("before-after"));
   await lookInBoth(page, "before and after", found);
+  await use(page, ui.againstFailures).click();
+  await page.waitForSelector(`${by("sweep")}[data-finished="true"]`);
+  await use(page, `${ui.sweepCell}.bad >> nth=0`).click();
+  await lookInBoth(page, "designs against failures", found);
+  await use(page, ui.editPart("A")).click();
+  await lookInBoth(page, "the editor of a design", found);
+  await use(page, ui.sweepClose).click();
   await use(page, ui.examples).click();
   await lookInBoth(page, "the menu of examples", found);
   await page.keyboard.press("Escape");

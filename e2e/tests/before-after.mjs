@@ -136,17 +136,18 @@ test("a grid shows how long a pause may last, and a cell opens its run", async (
   await use(page, ui.sweepValues(0)).fill("1s..60s:10ms");
   await use(page, ui.sweepStart).click();
   await page.waitForSelector(ui.sweepCell);
-  await use(page, ui.sweepStart).click();
+  await use(page, ui.sweepStop).click();
   await page.waitForSelector(`${by("sweep")}[data-finished="true"]`);
   assert.ok((await page.locator(ui.sweepCell).count()) < 5_901, "it stopped");
 
   await use(page, ui.sweepValues(0)).fill("5s,10s");
   await use(page, ui.sweepName(1)).selectOption("acks");
   await use(page, ui.sweepStart).click();
-  await page.locator(by("sweep")).getByText("6 of 6 runs").waitFor();
+  await page.locator(`${by("sweep")}[data-finished="true"] th`, { hasText: "acks=0" }).waitFor();
   const cells = page.locator(ui.sweepCell);
-  assert.deepEqual((await cells.allTextContents()).map((text) => text.includes("201 lost")), [false, false, false, true, false, true]);
-  await cells.nth(3).click();
+  assert.deepEqual((await cells.allTextContents()).map((text) => text.includes("201 lost")), [false, false, false, false, true, true]);
+  await cells.nth(4).click();
+  await use(page, ui.sweepWatch).click();
   assert.deepEqual(await measure(page, "lost"), ["0", "201"]);
   assert.match(await script(page), /pause broker 1 for 10s/);
 });

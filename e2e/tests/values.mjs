@@ -32,8 +32,9 @@ test("a click on a value offers its meaning, its choices, all values and the ref
   for (const [value, name] of [["all", "web:acks"], ["2/s", "web:rate"]]) {
     await use(page, ui.value(value)).click();
     await use(page, ui.valueChoice("try-all")).click();
-    await page.locator(`${by("sweep")} caption`, { hasText: name }).waitFor();
+    await page.locator(`${by("sweep")} thead`, { hasText: name }).waitFor();
     assert.equal(await page.inputValue(ui.sweepName(0)), name);
+    await use(page, ui.sweepClose).click();
   }
   await use(page, ui.value("all")).click();
   await use(page, ui.valueChoice("reference")).click();

@@ -117,11 +117,11 @@ const GROUPS = {
   learn: ["learn", "playground", "verdict", "charts", "articles", "comparison"],
   lessons: inFolder("lessons"),
   stories: inFolder("stories"),
-  setup: ["drill", "import", "before-after", "durability", "consumers", "exactly-once", "kafka-bugs", "errors", "incident"],
+  setup: ["drill", "import", "before-after", "choose", "durability", "consumers", "exactly-once", "kafka-bugs", "errors", "incident"],
   service: ["cluster", "language", "ci"],
   authors: ["pictures", "embedding", "documentation-tools", "writing-lessons"],
   reference: [
-    "settings", "errors/index", "glossary", "protocol/index", "script-details", "thresholds", "playground-details", "element", "drill-rules", "setup-files", "log-rules", "scenarios", "running-cluster", "commands", "javascript", "several-machines",
+    "settings", "errors/index", "glossary", "protocol/index", "script-details", "thresholds", "failures", "playground-details", "element", "drill-rules", "setup-files", "log-rules", "scenarios", "running-cluster", "commands", "javascript", "several-machines",
     "json", "why-json", "before-after-json", "drill-json", "incident-json", "test-json", "cluster-json",
   ],
   judge: ["fidelity", "evidence", "recorded-clusters", "kafka-bugs-reports", "changelog"],

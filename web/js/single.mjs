@@ -78,7 +78,7 @@ export function addSingle(folder, isRelease) {
   const engine = JSON.stringify(`data:text/javascript;base64,${read("engine.js").toString("base64")}`);
   const worker = transformSync(read("worker.js"), { define: { "import.meta.url": engine } }).code;
   const texts = LANGUAGES.flatMap((lang) => [`${lang}.txt`, `lessons-${lang}.txt`]);
-  const onDemand = ["markdown", "images"].flatMap((name) => [`${name}.js`, `${name}_bg.wasm`]);
+  const onDemand = ["markdown", "images", "sweeps"].flatMap((name) => [`${name}.js`, `${name}_bg.wasm`]);
   const page = shell(isRelease ? addNotices(folder) : "");
   const files = Object.entries({
     "shell.html": page,
@@ -86,7 +86,7 @@ export function addSingle(folder, isRelease) {
     "worker.js": worker,
     "page.js": read(`${program}.js`),
     "page.wasm": read(`${program}_bg.wasm`),
-    ...Object.fromEntries(["engine_bg.wasm", "editor.js", ...onDemand, ...texts].map((name) => [name, read(name)])),
+    ...Object.fromEntries(["engine_bg.wasm", "editor.js", "sweeping.js", ...onDemand, ...texts].map((name) => [name, read(name)])),
   });
   const packed = files.map(([name, bytes]) => [name, gzipSync(bytes, { level: isRelease ? 9 : 1 }).toString("base64")]);
   writeFileSync(join(folder, "single.txt"), page.replace('id="files">{}', () => `id="files">${JSON.stringify(Object.fromEntries(packed))}`));

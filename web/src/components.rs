@@ -77,7 +77,7 @@ fn fold(
 
 /// The options of a list, each a value with its words. The list shows `now`, whatever its reader
 /// chose before: browsers ignore `selected` on an element once chosen, so it comes anew.
-fn options<V: ToString + PartialEq, W: ToString>(
+pub(crate) fn options<V: ToString + PartialEq, W: ToString>(
     now: &V,
     all: impl IntoIterator<Item = (V, W)>,
 ) -> Html {

@@ -7,6 +7,7 @@ pub mod app;
 mod browser;
 mod components;
 mod store;
+pub mod table;
 mod workspace;
 
 pub(crate) use highwater_web_messages::{brought, i18n, library, msg, shared, text, view, wire};

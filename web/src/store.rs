@@ -140,7 +140,7 @@ impl Store {
     }
 
     /// Has a query answered, and again whenever the answer has changed. Returns its number.
-    fn watch(&self, query: Query, then: impl Fn((u32, Shared<View>)) + 'static) -> u32 {
+    pub(crate) fn watch(&self, query: Query, then: impl Fn((u32, Shared<View>)) + 'static) -> u32 {
         let number = self.0.queries.get() + 1;
         self.0.queries.set(number);
         self.0.parts.borrow_mut().push((number, Callback::from(then)));
@@ -149,7 +149,7 @@ impl Store {
         number
     }
 
-    fn unwatch(&self, number: u32) {
+    pub(crate) fn unwatch(&self, number: u32) {
         self.0.parts.borrow_mut().retain(|(own, _)| *own != number);
         self.0.open.borrow_mut().retain(|own| *own != number);
         self.request(Request::Unwatch(number));

@@ -23,11 +23,12 @@ pub fn run(context: &Context, options: &[String]) -> Result<bool> {
     Ok(process::status(&mut node)?.success() && native)
 }
 
-/// Measures the page in a browser: how it starts on a slow phone, and how it follows the slider.
+/// Measures the page in a browser: its start on a slow phone, the slider, and a table.
 fn measure_page(context: &Context) -> Result<bool> {
     let workshop = setup::run(context, &[Need::Browser])?;
     if !page::build(context)? {
         return Ok(false);
     }
-    Ok(process::status(workshop.command("node").arg("e2e/bench.mjs"))?.success())
+    let measure = |script| process::status(workshop.command("node").arg(script));
+    Ok(measure("e2e/bench.mjs")?.success() & measure("e2e/bench-table.mjs")?.success())
 }

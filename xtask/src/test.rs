@@ -19,16 +19,18 @@ use tally::Tally;
 pub use parts::Part;
 
 /// Crates for the browser. All others are the workspace's default members.
-pub(crate) const BROWSER_CRATES: [&str; 5] = [
+pub(crate) const BROWSER_CRATES: [&str; 6] = [
     "highwater-wasm",
     "highwater-web",
     "highwater-web-engine",
     "highwater-web-messages",
     "highwater-web-readers",
+    "highwater-web-sweeps",
 ];
 
 /// Crates for the browser that are default members too, since their tests also run natively.
-pub(crate) const ALSO_NATIVE: [&str; 2] = ["highwater-web-engine", "highwater-web-messages"];
+pub(crate) const ALSO_NATIVE: [&str; 3] =
+    ["highwater-web-engine", "highwater-web-messages", "highwater-web-sweeps"];
 
 /// Cargo's profile for the package and the tests in WebAssembly. The quick page has it too.
 const QUICK_PROFILE: &str = "wasm-quick";

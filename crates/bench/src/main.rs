@@ -15,6 +15,7 @@ mod probe;
 mod queue;
 mod record;
 mod search;
+mod table;
 mod why;
 
 use cpu_time::ProcessTime;
@@ -98,6 +99,8 @@ fn main() -> ExitCode {
         & report_ratio(&rows, "transactions to none", [TRANSACTIONAL, PLAIN], groups::GOAL)
         & report_ratio(&rows, "drill, tenfold", [DRILL_MANY, DRILL_FEW], drill::GOAL)
         & memory::report_ratio(&rows, [DRILL_MANY, DRILL_FEW], drill::GOAL)
+        & report_ratio(&rows, "table to its runs", [TABLE, TABLE_RUNS], table::GOAL)
+        & report_ratio(&rows, "all cores to one", [TABLE_CORES, TABLE], table::CORES_GOAL)
         & large::report(&rows)
         & logs::report(&rows)
         & (!only.is_empty() || report_recording(&rows, &options));
@@ -139,6 +142,9 @@ const FIVE_FAULTS: &str = "five faults";
 const WITH_CAUSES: &str = "five faults, causes";
 const DRILL_FEW: &str = "drill, 20,000";
 const DRILL_MANY: &str = "drill, 200,000";
+const TABLE_RUNS: &str = "table, runs alone";
+const TABLE: &str = "table, one core";
+const TABLE_CORES: &str = "table, all cores";
 /// Clusters of which the guarantees are checked: without checks, and with them.
 const CHECKED: [(&str, &str); 2] =
     [(RECORDED, "3 brokers, checked"), ("50 brokers", "50 brokers, checked")];
@@ -190,6 +196,9 @@ fn rows(options: &Options) -> Vec<Row> {
         row(WITH_CAUSES, Box::new(|| why::five_faults(true))),
         row(DRILL_FEW, Box::new(|| drill::everything(drill::SIZES[0]))),
         row(DRILL_MANY, Box::new(|| drill::everything(drill::SIZES[1]))),
+        row(TABLE_RUNS, Box::new(table::runs_alone)),
+        row(TABLE, Box::new(|| table::whole(false))),
+        row(TABLE_CORES, Box::new(|| table::whole(true))),
     ];
     rows.into_iter().chain(large::rows()).collect()
 }

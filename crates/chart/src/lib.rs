@@ -32,6 +32,7 @@ mod comparison;
 mod falls;
 mod figure;
 mod frame;
+pub mod grid;
 mod harm;
 mod hit;
 mod legend;

@@ -52,6 +52,7 @@ impl<'a> Names<'a> {
     pub(crate) fn role(&self, role: &Role) -> &'static str {
         match role {
             Role::Leader { .. } => self.words.name_leader,
+            Role::Follower { .. } => self.words.name_follower,
             Role::Coordinator(_) => self.words.name_coordinator,
         }
     }

@@ -47,17 +47,14 @@ fn document(picture: &Chart, theme: Theme, heading: Option<&Heading>) -> String 
     let id = &id_of(picture);
     let [x0, x1, top, bottom] =
         [picture.axis.x0, picture.axis.x1, picture.plot().y, picture.axis_y()].map(Num);
-    let chinese = match picture.language {
-        Lang::ZhHant => "'PingFang TC','Microsoft JhengHei','Noto Sans CJK TC'",
-        _ => "'PingFang SC','Microsoft YaHei','Noto Sans CJK SC'",
-    };
+    let fonts = font_family(picture.language);
     let plain = style::rules(Theme::Light, &picture.items);
     let mut attributes = Attributes::new(&plain);
     let _ = writeln!(
         out,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" id=\"{id}\" class=\"hwc\" width=\"{width}\" \
          height=\"{height}\" viewBox=\"0 0 {width} {height}\" fill=\"none\" font-size=\"12\" \
-         font-family=\"Arial,'Liberation Sans',Arimo,Helvetica,{chinese},sans-serif\" \
+         font-family=\"{fonts}\" \
          data-axis=\"{x0} {x1} {top} {bottom}\" role=\"img\" lang=\"{}\" \
          aria-labelledby=\"{id}-t {id}-d\">",
         picture.language.tag()
@@ -229,6 +226,14 @@ impl std::fmt::Display for Tenths {
             _ => write!(f, "{sign}{whole}.{rest}"),
         }
     }
+}
+
+pub(crate) fn font_family(lang: Lang) -> String {
+    let chinese = match lang {
+        Lang::ZhHant => "'PingFang TC','Microsoft JhengHei','Noto Sans CJK TC'",
+        _ => "'PingFang SC','Microsoft YaHei','Noto Sans CJK SC'",
+    };
+    format!("Arial,'Liberation Sans',Arimo,Helvetica,{chinese},sans-serif")
 }
 
 /// Text with XML's special characters replaced and what XML forbids left out.

@@ -64,8 +64,9 @@ fn first(argument: &str, lang: Lang) -> Result<(Option<ScriptFile>, String), Fai
     if source.file.is_some() {
         return Ok((Some(ScriptFile::new(argument)), String::new()));
     }
+    let table = source.sweep.as_ref().map(link::Sweep::encode).unwrap_or_default();
     let fragment =
-        link::encode_exact(&mask(&source.text)).map(|link| format!("{link}{}", source.view));
+        link::encode_exact(&mask(&source.text)).map(|link| format!("{link}{}{table}", source.view));
     let cannot = |error: LinkError| format!("can't open {}: {}", source.name, error.message(lang));
     Ok((None, fragment.map_err(cannot)?))
 }

@@ -30,6 +30,8 @@ pub(crate) struct Source {
     pub view: View,
     /// The script of an earlier run that its link holds.
     pub before: Option<String>,
+    /// The table that its link asks for.
+    pub sweep: Option<link::Sweep>,
 }
 
 impl Source {
@@ -44,6 +46,7 @@ impl Source {
             imported_from: None,
             view,
             before: None,
+            sweep: None,
         }
     }
 
@@ -197,9 +200,10 @@ fn from_link(link: &str, what: &str, lang: Lang) -> Result<Source, Failure> {
         Failure::new(message, "copy the whole link again")
     };
     let before = link::decode_before(link).transpose().map_err(unreadable);
+    let sweep = link::Sweep::decode(link).transpose().map_err(unreadable);
     let link = link::decode(link).map_err(unreadable)?;
     let source = Source::new("<link>", text::normalize(&link.text), lang);
-    Ok(Source { view: link.view, before: before?, ..source })
+    Ok(Source { view: link.view, before: before?, sweep: sweep?, ..source })
 }
 
 /// The script to compare a source with: the one that `argument` names, or that of its link.

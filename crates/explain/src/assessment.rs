@@ -151,6 +151,11 @@ impl Assessment {
             && !self.harms.iter().any(|harm| harm.kind.is_of_output())
     }
 
+    /// Whether nothing was lost, although such failures can lose records with these `acks`.
+    pub fn was_lucky(&self) -> bool {
+        self.conclusions.iter().any(|said| matches!(said, Conclusion::NotGuaranteed(_)))
+    }
+
     /// Whether the data are safe, and no client had more than an outage of writes.
     pub fn is_at_most_an_outage(&self) -> bool {
         self.tone_of(Part::Data) == Tone::Good

@@ -42,7 +42,6 @@ pub mod verdict;
 // Several runs: side by side, and with changes that might help.
 pub mod contrast;
 pub mod counterfactual;
-pub mod sweep;
 
 pub use analysis::Analysis;
 pub use assessment::{Assessment, Part};

@@ -122,6 +122,9 @@ impl Names {
             Role::Leader { topic, partition } => {
                 self.texts.leader_of(&format!("{}/{partition}", self.topic(TopicId(*topic))))
             }
+            Role::Follower { topic, partition } => {
+                self.texts.follower_of(&format!("{}/{partition}", self.topic(TopicId(*topic))))
+            }
             Role::Coordinator(group) => self.texts.coordinator_of(group),
         }
     }

@@ -5,10 +5,8 @@ use crate::FORMAT;
 use highwater_explain::Assessment;
 use highwater_explain::causes::Kind;
 use highwater_explain::contrast::{Contrast, Measure, Row};
-use highwater_explain::sweep::Cell;
 use highwater_scenario::Lang;
-use highwater_scenario::vary::Variations;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 /// What `highwater diff --json` prints.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -41,7 +39,7 @@ pub struct DiffRowReport {
     pub after: String,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct RunResultReport {
     /// The verdict's first sentence.
@@ -76,7 +74,7 @@ pub struct RunResultReport {
 pub struct SweepReport {
     /// Number of the format.
     pub format: u32,
-    /// The one or two names that were varied.
+    /// The names that were varied. With several designs, the last one is `design`.
     pub varied: Vec<String>,
     /// One for each combination of values. The first name's value changes fastest.
     pub runs: Vec<SweepRunReport>,
@@ -87,10 +85,30 @@ pub struct SweepReport {
 pub struct SweepRunReport {
     /// The value of each name.
     pub values: Vec<String>,
-    /// `null` if the script can't run with these values.
+    /// `null` if the script can't run with these values, or the failure doesn't apply.
     pub result: Option<RunResultReport>,
-    /// Why it can't, or `null`.
+    /// Why there is no result, or `null`.
     pub error: Option<String>,
+    /// Only with `failure`: how the result was found. It is that of the worst run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tried: Option<TriedReport>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct TriedReport {
+    /// How many runs were tried.
+    pub runs: u32,
+    /// The script of the worst run.
+    pub script: String,
+    /// For how long that run's writes were acknowledged with a single copy.
+    pub single_copy_us: u64,
+    /// How many limits the design has.
+    pub limits: u32,
+    /// The limits that didn't hold in some run.
+    pub failed_limits: Vec<String>,
+    /// What other runs had and the worst one lacks, or had much more of, in words.
+    pub other_runs: Vec<String>,
 }
 
 impl DiffReport {
@@ -111,7 +129,7 @@ impl DiffReport {
 }
 
 impl RunResultReport {
-    fn new(assessment: &Assessment, lang: Lang) -> RunResultReport {
+    pub fn new(assessment: &Assessment, lang: Lang) -> RunResultReport {
         let cards = assessment.scorecards();
         RunResultReport {
             verdict: assessment.first_line(lang),
@@ -126,24 +144,6 @@ impl RunResultReport {
             writes_stopped_us: Measure::Harm(Kind::Writes).amount(cards),
             reads_stopped_us: Measure::Harm(Kind::Reads).amount(cards),
             latency_us: Measure::Latency.amount(cards),
-        }
-    }
-}
-
-impl SweepReport {
-    pub fn new(variations: &Variations, cells: &[Cell], lang: Lang) -> SweepReport {
-        let run = |(number, cell): (usize, &Cell)| {
-            let values = variations.values(number).into_iter().map(String::from).collect();
-            let (result, error) = match cell {
-                Cell::Ran(summary) => (Some(RunResultReport::new(summary, lang)), None),
-                Cell::CannotRun(reason) => (None, Some(reason.clone())),
-            };
-            SweepRunReport { values, result, error }
-        };
-        SweepReport {
-            format: FORMAT,
-            varied: variations.axes.iter().map(|axis| axis.name.clone()).collect(),
-            runs: cells.iter().enumerate().map(run).collect(),
         }
     }
 }

@@ -169,6 +169,12 @@ pub enum NodeRef {
     Program(String),
     /// `leader of orders/0`.
     Leader(Spanned<TopicRef>),
+    /// `follower of orders/0`.
+    Follower(Spanned<TopicRef>),
+    /// `replicas of orders/0`.
+    Replicas(Spanned<TopicRef>),
+    /// `rack of leader of orders/0`, `brokers other than broker 2`.
+    Relative(Relation, Box<NodeRef>),
     /// `coordinator of group billing`.
     Coordinator(Spanned<String>),
     /// `all brokers`.
@@ -281,6 +287,14 @@ highwater_words::words! {
     }
 
     pub enum TransactionVerb { Begin = "begin", Commit = "commit", Abort = "abort" }
+
+    /// How some nodes stand to one broker. `rack without` and `broker other than` mean the first.
+    pub enum Relation {
+        RackOf = "rack of",
+        RackWithout = "rack without",
+        OtherBroker = "broker other than",
+        OtherBrokers = "brokers other than",
+    }
 
     pub enum LogDirVerb { Fail = "fail", Replace = "replace" }
 

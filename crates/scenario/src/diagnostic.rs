@@ -149,7 +149,6 @@ problems! {
         "E0201", t.unknown_statement(word);
     Missing { wanted: Wanted }: "E0202", t.missing(wanted);
     Wrong { wanted: Wanted, found: String }: "E0203", t.wrong(wanted, found);
-    Role { found: String }: "E0203", t.role(found);
     Unexpected { found: String }: "E0204", t.unexpected(found);
     UnknownAction { word: String, suggestion: Option<String> }: "E0205", t.unknown_action(word);
     UnknownMeasure { words: String, suggestion: Option<String> }:
@@ -190,6 +189,8 @@ problems! {
     NoTopicYet: "E0306", t.no_topic_yet;
     NotPossibleFor { verb: String, thing: Thing }: "E0307", t.not_possible_for(verb, thing);
     RackWithoutBrokers { verb: String }: "E0307", t.rack_without_brokers(verb);
+    RoleMayHaveMoved { node: String }: "E0307", t.role_may_have_moved(node);
+    RoleIsVacant { node: String }: "E0307", t.role_is_vacant(node);
     RoleNeedsTime: "E0307", t.role_needs_time;
     UnevenLogDirs: "E0307", t.uneven_log_dirs;
     SlowNeedsGroup { name: String }: "E0307", t.slow_needs_group(name);

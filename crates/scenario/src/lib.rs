@@ -12,6 +12,7 @@ pub mod eras;
 pub mod expect;
 pub mod generation;
 pub mod keys;
+pub mod layout;
 pub mod lex;
 pub mod libraries;
 pub mod link;
@@ -98,7 +99,8 @@ pub fn compile_live_at(text: &str, now: Time) -> Compiled {
 fn compile_as(text: &str, first_line: u32, live_at: Option<Time>) -> Compiled {
     let mut sink = diagnostic::Sink::default();
     let script = parse::parse_into(text, first_line, &mut sink);
-    let plan = lower::lower(&script, text, live_at, &mut sink);
+    let settled = layout::settled(&script, text, live_at, &mut sink);
+    let plan = lower::lower(&settled, text, live_at, &mut sink);
     let plan = (!sink.has_errors()).then_some(plan);
     Compiled { script, omitted: sink.omitted, diagnostics: sink.finish(text, first_line), plan }
 }

@@ -11,6 +11,7 @@
 mod deflate;
 pub mod picture;
 mod repair;
+mod sweep;
 mod view;
 
 use crate::diagnostic::Lang;
@@ -22,6 +23,7 @@ use percent_encoding::{
     AsciiSet, CONTROLS, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode,
 };
 
+pub use sweep::Sweep;
 pub use view::{Selection, Theme, View, Window};
 
 /// Where links open scripts. Nobody hosts the playground yet, so it is where `cargo xtask serve`
@@ -155,15 +157,6 @@ pub fn encode_before(text: &str) -> String {
 /// That script, if the link has such a part.
 pub fn decode_before(link: &str) -> Option<Result<String, LinkError>> {
     Some(packed_part(link, "b=")?.map(|text| print(&parse(&text).0)))
-}
-
-/// The part of a link with the axes of a sweep, each written as for `highwater sweep`.
-pub fn encode_sweep(axes: &[String]) -> String {
-    format!("&s={}", pack(&mask(&axes.join("\n"))))
-}
-
-pub fn decode_sweep(link: &str) -> Option<Vec<String>> {
-    Some(packed_part(link, "s=")?.ok()?.lines().map(str::to_owned).collect())
 }
 
 fn packed_part(link: &str, name: &str) -> Option<Result<String, LinkError>> {

@@ -150,6 +150,9 @@ impl<'a> Names<'a> {
             Role::Leader { topic, partition } => {
                 format!("leader of {}/{partition}", self.topic(TopicId(*topic)))
             }
+            Role::Follower { topic, partition } => {
+                format!("follower of {}/{partition}", self.topic(TopicId(*topic)))
+            }
             Role::Coordinator(group) => format!("coordinator of group {}", rack_name(group)),
         }
     }

@@ -336,6 +336,9 @@ impl Display for NodeRef {
             NodeRef::All => f.write_str("all"),
             NodeRef::AllBrokers => f.write_str("all brokers"),
             NodeRef::Leader(partition) => write!(f, "leader of {}", partition.value),
+            NodeRef::Follower(partition) => write!(f, "follower of {}", partition.value),
+            NodeRef::Replicas(partition) => write!(f, "replicas of {}", partition.value),
+            NodeRef::Relative(relation, broker) => write!(f, "{} {broker}", relation.word()),
             NodeRef::Coordinator(group) => {
                 write!(f, "coordinator of group {}", rack_name(&group.value))
             }

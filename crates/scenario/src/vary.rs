@@ -10,7 +10,7 @@ use highwater_protocol::order;
 use highwater_words::count;
 use target::Target;
 
-pub(crate) const RUNS_MAX: u64 = 10_000;
+pub const RUNS_MAX: u64 = 10_000;
 
 /// What a reader is offered to vary, after the lengths of faults.
 const OFFERED: &str = "acks min.insync.replicas replication.factor unclean.leader.election.enable \
@@ -98,12 +98,12 @@ impl Variations {
         if runs > RUNS_MAX { Err(Problem::TooMany(runs)) } else { Ok(all) }
     }
 
-    pub fn runs(&self) -> usize {
+    fn runs(&self) -> usize {
         self.axes.iter().map(|axis| axis.values.len()).product()
     }
 
     /// The value on each axis.
-    pub fn values(&self, mut number: usize) -> Vec<&str> {
+    fn values(&self, mut number: usize) -> Vec<&str> {
         let value = |axis: &'_ Axis| {
             let index = number % axis.values.len();
             number /= axis.values.len();
@@ -115,7 +115,7 @@ impl Variations {
 
     /// # Errors
     /// Why a value can't be written, in words.
-    pub fn script(&self, number: usize, lang: Lang) -> Result<String, String> {
+    fn script(&self, number: usize, lang: Lang) -> Result<String, String> {
         let mut changes: Vec<_> = self.axes.iter().zip(self.values(number)).collect();
         // A setting can add a line, and a fault is known by its line.
         order::sort_by_key(&mut changes, |(axis, _)| !matches!(axis.target, Target::Length(_)));
@@ -124,10 +124,17 @@ impl Variations {
             axis.target.with_value(&text, value).ok_or_else(bad)
         })
     }
+}
 
-    pub fn text(&self) -> &str {
-        &self.text
+/// The script with one or two values, each written as for `highwater sweep`: `acks=1`.
+///
+/// # Errors
+/// Why it can't be written, in words.
+pub fn with_values(text: &str, values: &[String], lang: Lang) -> Result<String, String> {
+    if values.is_empty() {
+        return Ok(text.to_owned());
     }
+    Variations::new(text, values).map_err(|problem| problem.message(lang))?.script(0, lang)
 }
 
 /// What is worth varying in a script, each with its usual values.

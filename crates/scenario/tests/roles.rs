@@ -106,3 +106,52 @@ fn checkpoints_and_replays_find_the_same_brokers() {
     assert_eq!(resumed.trace().hash, fresh.trace().hash);
     assert_eq!(resumed.view_at(Time(40_000_000)), fresh.view_at(Time(40_000_000)));
 }
+
+#[test]
+fn a_follower_is_the_first_one_in_sync_at_that_time() {
+    let lines = "at 1s crash follower of orders/0\nat 20s pause follower of orders for 5s";
+    assert_eq!(
+        done(&finished(schedule(lines))),
+        ["crash broker 3", "pause broker 1", "resume broker 1"]
+    );
+}
+
+const RACKS: &str = "broker 1 broker.rack=a\nbrokers 2..3 broker.rack=of\n";
+
+#[test]
+fn the_layout_names_replicas_racks_and_other_brokers() {
+    for (role, meant) in [
+        ("replicas of orders/0", "brokers 1..3"),
+        ("rack of leader of orders/0", "rack of"),
+        ("rack of broker 1", "rack a"),
+        ("rack without the follower of orders", "rack a"),
+        ("broker other than leader of orders/0", "broker 1"),
+        ("brokers other than follower of orders/0", "brokers 1,2"),
+    ] {
+        for action in ["power-loss @ for 5s", "roll @", "cut @ <-> producer web until 9s"] {
+            let [by_role, by_name] = [role, meant].map(|it| action.replace('@', it));
+            let line = format!("{RACKS}at 2s {by_role}");
+            assert_eq!(schedule(&line), schedule(&format!("{RACKS}at 2s {by_name}")), "{by_role}");
+            assert_eq!(schedule(&highwater_scenario::format(&line)), schedule(&line));
+        }
+    }
+}
+
+#[test]
+fn the_layout_is_refused_where_it_can_have_changed_or_names_nothing() {
+    let error = |lines: &str| {
+        let compiled = compile(&format!("{CLUSTER}{lines}\n"));
+        assert!(compiled.plan.is_none() && compiled.diagnostics.len() == 1, "{lines}");
+        compiled.diagnostics[0].message(highwater_scenario::Lang::En)
+    };
+    for lines in [
+        "at 1s crash broker 2\nat 20s crash brokers other than leader of orders/0",
+        "at 1s crash broker other than leader of orders/0 for 1s every 20s",
+        "at 1s reassign orders/0 [1]\nat 20s crash replicas of orders/0",
+    ] {
+        assert!(error(lines).contains("goes by the start of the run"), "{lines}");
+    }
+    assert!(error("at 1s crash rack of broker 1").contains("names nothing in this cluster"));
+    assert!(error("at 1s crash replicas of nothing/0").contains("names nothing in this cluster"));
+    assert!(error("at 1s crash broker 9\nat 1s crash replicas of orders").contains('9'));
+}

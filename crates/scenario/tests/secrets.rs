@@ -196,8 +196,11 @@ fn every_kind_of_link_is_masked() {
         [link::encode(text, &view), link::encode_plain(text, &view), link::encode_exact(text)];
     let mut texts = Vec::from(links.map(|it| link::decode(&it.unwrap()).unwrap().text));
     texts.push(link::decode_before(&link::encode_before(text)).unwrap().unwrap());
-    texts
-        .extend(link::decode_sweep(&link::encode_sweep(&["ssl.key.password=Zq7".into()])).unwrap());
+    let (asked, scripts) = (vec!["ssl.key.password=Zq7".into()], vec![text.to_owned(); 2]);
+    let sweep = link::Sweep { asked, designs: scripts.clone(), failures: scripts };
+    let sweep = link::Sweep::decode(&sweep.encode()).unwrap().unwrap();
+    texts.extend([sweep.asked, sweep.designs, sweep.failures].concat());
+    assert_eq!(texts.len(), 9);
     for text in texts {
         assert!(text.contains("password=***") && !text.contains("Zq7"), "{text}");
     }

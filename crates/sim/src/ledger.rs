@@ -28,6 +28,7 @@ mod readings;
 mod reads;
 mod record;
 mod run_builder;
+mod single_copy;
 mod sums;
 mod timeline;
 mod times;

@@ -7,7 +7,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 const DERIVED: &str = "#[derive(Clone, Copy, Debug)]";
 
 /// Tables whose texts can also be looked up by name at run time.
-const BY_NAME: [&str; 4] = ["error", "guarantee", "harm", "word"];
+const BY_NAME: [&str; 5] = ["error", "failure", "guarantee", "harm", "word"];
 
 /// Tables whose raw templates `by_kind.rs` looks up by name.
 const BY_KIND: [&str; 4] = ["awaited", "life", "saw", "wait"];

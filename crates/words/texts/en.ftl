@@ -54,7 +54,7 @@ page-tab-requests-help = who sent what
 page-tab-controller-help = epochs
 page-tab-events-help = search; charts as a table
 page-tab-records-help = lost, late, refused
-page-tab-compare-help = with Raft, primary/backup
+page-tab-compare-help = and primary/backup
 page-views = Views
 page-open-playground = Open in playground
 page-open-short = Open
@@ -873,7 +873,7 @@ page-key-records = what happened to the records
 
 ## Page: comparison
 
-page-tab-compare = Compare
+page-tab-compare = Kafka against Raft
 
 ## Two runs side by side
 
@@ -923,7 +923,7 @@ diff-pin-help = to see what a change does
 diff-pinned = This run is pinned. Change the script to see before and after.
 diff-unpin = Stop comparing
 
-## One setting, all its values
+## Tables: all values of a setting, and designs against failures
 
 sweep-title = Try all values
 sweep-columns = Vary
@@ -934,7 +934,7 @@ sweep-length = length of "{ $fault }"
 sweep-start = Run them
 sweep-running = Running
 # $done, $all
-sweep-progress = { $done } of { $all } runs
+sweep-progress = { $done } of { $all } cells
 sweep-open = Click a result to open its run.
 sweep-fine = no harm
 sweep-lucky = no loss this time
@@ -950,6 +950,129 @@ sweep-twice = choose one thing to vary, or two different ones
 # $count, $most
 sweep-too-many = that would be { $count } runs, and the limit is { $most }; choose fewer values
 sweep-errors = the script has errors; correct them first
+# $count, $most
+sweep-too-many-cells = that would be { $count } cells of several runs each, and the limit is { $most }; choose fewer designs, failures or values
+sweep-too-many-designs = a table has at most { $most } designs
+# $name, $names
+sweep-unknown-failure = `{ $name }` is none of the failures: { $names }
+sweep-only-actions = a failure has only actions, such as `at 0s crash leader for 60s`, and `{ $line }` is none
+sweep-no-actions = the failure has no action yet
+sweep-against = Test against failures
+sweep-back = Back to the table
+sweep-failure = failure
+sweep-design = design
+sweep-add-design = + Design
+sweep-add-failure = + Failure
+sweep-copy-of = Copy of { $design }
+sweep-paste = Paste a setup or a script
+sweep-three-zones = Three zones
+sweep-two-sites = Two sites
+sweep-two-replicas = Two replicas
+sweep-edit = edit
+sweep-edit-of = Edit { $name }
+sweep-remove = Remove
+sweep-done = Done
+sweep-design-help = A design is a script, and its first comment is its name. You can also paste a setup, such as a compose file. To set a limit, write `expect records lost = 0` or `expect write outage < 15s`.
+sweep-failure-help = Write actions, with times from the failure's start. Roles fit every design: `leader`, `follower`, `replicas`, `rack of leader`, `rack without leader`, `controller`.
+sweep-no-setup = This text is neither a script nor a setup that Highwater can read.
+sweep-export = Copy table
+sweep-as-markdown = Copy as Markdown
+sweep-as-embed = Copy embed code
+sweep-save-as = Save as { $format }
+sweep-copied = Copied.
+sweep-link-copied = Link copied. It opens this table.
+sweep-not-loaded = The table couldn't be loaded. Check your connection, and try again.
+sweep-crashed = The run needed too much memory, or Highwater has a bug.
+sweep-go-on = Run the rest
+sweep-watch = Watch this run
+sweep-open-table = Open this table in Highwater
+sweep-choose = Click a cell for its reason.
+sweep-not-run = not run
+# $what, $time
+sweep-lasting = { $what } for { $time }
+sweep-a-write = { $time } a write
+sweep-slow = slow: { $time } a write (p99)
+sweep-goes-on = writes go on
+sweep-single-copy = a single copy for { $time }
+sweep-clients-down = clients are down too
+sweep-not-over = not over when the run ends
+sweep-limit-fails = fails: { $limit }
+sweep-limits-hold = { $designs } kept your limits in every run.
+sweep-other-runs = other runs: { $harms }
+sweep-untried = some places weren't tried
+sweep-not-applicable = doesn't apply
+sweep-no-zones = no zones
+sweep-one-zone = only one zone
+sweep-no-follower = no follower
+sweep-one-broker = only one broker
+sweep-no-controllers = no controllers are listed
+sweep-no-own-faults = no faults of its own
+sweep-no-topic = no topic to write to
+sweep-worst-of = The worst of { $runs } runs.
+sweep-method = Each cell is the worst of { $tries } instants and seeds, for each broker or zone that differs. Failures last 60 s unless they say otherwise.
+sweep-runs = { $runs } runs were tried. Other failures or instants can do more harm.
+sweep-no-consumer = { $designs }: no consumer, so reads weren't tested.
+sweep-steady = { $designs }: producers write without a break here, at 10 records a second if they have no rate.
+sweep-zoneless-controllers = { $designs }: some controllers are in no zone, so they keep power when a zone loses it.
+# $designs, $settings
+sweep-not-simulated = { $designs }: { $settings } can change the results, but isn't simulated.
+# $designs, $all
+sweep-lost-nothing =
+    { $all ->
+        [one] { $designs } lost nothing in { $all } failure.
+       *[other] { $designs } lost nothing in { $all } failures.
+    }
+# $designs, $count, $all
+sweep-lost-in = { $designs } lost acknowledged records in { $count } of { $all } failures
+# $designs, $all, $failure
+sweep-lost-in-one = { $designs } lost acknowledged records in 1 of { $all } failures: "{ $failure }".
+# $designs, $count, $all
+sweep-lost-in-more = { $designs } in { $count } of { $all }
+sweep-unclear = Can't tell whether { $designs } can lose records: see the cells.
+# $others, $last
+sweep-and = { $others } and { $last }
+sweep-between = ;{ " " }
+# $count, $all
+sweep-limits-fail = Your limits fail in { $count } of { $all } cells.
+# $design, $differences
+sweep-as-first = as { $design }, but { $differences }
+sweep-same = the same as { $design }
+sweep-other-lines = other lines differ
+sweep-without = no { $setting }
+sweep-replicas =
+    { $count ->
+        [one] { $count } replica
+       *[other] { $count } replicas
+    }
+sweep-zones =
+    { $count ->
+        [one] { $count } zone
+       *[other] { $count } zones
+    }
+sweep-controllers =
+    { $count ->
+        [one] { $count } controller
+       *[other] { $count } controllers
+    }
+sweep-minimum = minimum { $count }
+sweep-unclean = unclean elections
+sweep-clean = no unclean elections
+sweep-apart = links up to { $time }
+failure-none = No failure
+failure-leader-crash = The leader crashes
+failure-leader-hang = The leader hangs for 20 s
+failure-leader-power = The leader loses power
+failure-leader-disk = The leader loses its disk
+failure-other-crash = Another broker crashes
+failure-follower-slow = A follower is slow
+failure-zone-power = The leader's zone loses power
+failure-other-zone-power = Another zone loses power
+failure-zone-cut = The leader's zone is cut off, with the clients
+failure-roll = A rolling restart, with one broker down
+failure-follower-then-leader = A follower crashes, then the leader
+failure-controller-and-leader = The active controller crashes with the leader
+failure-replicas-power = All replicas lose power
+failure-own = The script's own faults
 page-compare = Compare with Raft and primary/backup
 page-compare-intro = Runs this script again with other Kafka settings, with Raft, and with a primary and backups. Brokers, links, failures, producers and seed stay the same.
 page-compare-ask = Compare { $partition }
@@ -1062,6 +1185,7 @@ why-racks = racks { $names }
 why-with-rack = { $fault } with the rest of { $racks }
 why-the-leader = the leader
 why-leader-of = the leader of { $partition }
+why-follower-of = a follower of { $partition }
 why-coordinator-of = the coordinator of group { $group }
 why-administrator = the administrator
 why-administrator-alone = administrator
@@ -2995,6 +3119,7 @@ chart-name-slow = slow { $what }
 # $name, $length
 chart-name-every = { $name } every { $length }
 chart-name-leader = leader
+chart-name-follower = follower
 chart-name-coordinator = coordinator
 chart-name-set = set { $what }
 chart-name-rate = rate { $what }
@@ -4528,6 +4653,7 @@ word-next-brokers = several brokers, by their numbers
 word-next-broker-id = a broker of this script
 word-next-all-brokers = all brokers of this script
 word-next-leader = the broker that is a partition's leader at that time
+word-next-follower = a partition's first in-sync follower at that time
 word-next-coordinator = the broker that is a group's coordinator at that time
 word-next-group = a consumer group, by its group.id
 word-next-rack = all nodes of one rack
@@ -4558,7 +4684,7 @@ word-next-transaction = the transaction of a producer
 word-next-preferred = elect the first replica
 word-next-unclean = elect any running replica, even if records are lost
 word-next-cancel = stop a reassignment
-word-next-replicas = the brokers that get the replicas
+word-next-replicas = the brokers that have a partition's replicas, or get them
 word-next-partitions = how many partitions the topic has afterwards
 word-next-offset = the offset at which the log ends afterwards
 word-next-rate = records per second
@@ -4707,7 +4833,6 @@ problem-crowded-fence = a statement is on the same line as a Markdown fence
 problem-id-too-large = `{ $found }` is too large: the largest id is 65535
 problem-unknown-statement = no statement begins with `{ $word }`
 problem-missing = { $wanted } is missing here
-problem-role = a partition can have several followers, so `{ $found }` names no broker
 # $wanted, $found
 problem-wrong = { $wanted } was expected, not `{ $found }`
 problem-unexpected = `{ $found }` doesn't belong here
@@ -4726,6 +4851,8 @@ problem-rounds-overlap = the time after `every` must be longer than { $length }
 # $count, $limit
 problem-too-many-rounds = this line would happen { $count } times: the limit is { $limit }
 problem-role-needs-time = a role can move to another broker, so only an action can name it
+problem-role-may-have-moved = `{ $node }` goes by the start of the run, and an earlier action can have changed that
+problem-role-is-vacant = `{ $node }` names nothing in this cluster
 problem-uneven-log-dirs = with a role, all brokers must list their log directories in the same order
 problem-slow-needs-group = only a member of a group processes records, and consumer `{ $name }` has no group
 problem-no-time-to-multiply = consumer `{ $name }` takes no time for a record, so a factor changes nothing
@@ -4901,6 +5028,7 @@ fix-left-over = delete it, or begin a new line; settings are written as `key=val
 fix-timing = an `at` line can end with `for 5s` or `until 20s`, and then with `every 30s`
 fix-such-as = for example, write `{ $words }`
 fix-slow-from-start = write an action: `at 0s slow leader of orders/0 <-> all latency=50ms`
+fix-name-the-node = name the broker or the rack, such as `broker 2` or `rack a`; to end a fault, write `for 20s`
 fix-leave-out = leave it out
 fix-until-is-instant = `until` takes an instant of the run; for a length, write `for`
 fix-longer-every = `every` counts from one start to the next, and the fault must end in between
@@ -4912,7 +5040,6 @@ fix-join-notes = join the two notes, or choose another time
 fix-more-brokers = add brokers
 fix-delivery-timeout = raise it, or lower `request.timeout.ms`, which is 30 s by default
 fix-lists = give each partition its list, or write one list for all: `replicas=[1,2,3]`
-fix-role = write the number of the { $found }, such as `broker 2`; at the start, the first replica is the leader
 fix-belongs = put it on a line that starts with { $statements }
 fix-idempotence-off = to have more, add `enable.idempotence=false`
 fix-idempotence-left-out = without `enable.idempotence`, Kafka turns it off by itself

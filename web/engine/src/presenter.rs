@@ -130,8 +130,7 @@ impl State {
                 engine::value_menu(script, *place, lang).map_or(View::Nothing, View::Value)
             }),
             Query::Sweep => {
-                let first = self.done.as_ref().and_then(|done| done.deciding_setting());
-                memo.view((read, self.sweep.version(), first), || self.sweep())
+                memo.view(self.sweep.opening.number, || View::Sweep(self.sweep.opening.clone()))
             }
             Query::Tokens(text) => memo.view((), || View::Tokens(engine::highlight(text))),
             Query::Start => memo.view(lang, || script::start(lang)),

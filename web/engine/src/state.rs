@@ -198,7 +198,6 @@ enum Work {
     WriteMoved,
     /// Carry on with the earlier run of a link.
     RunEarlier,
-    Sweep,
     Advise,
     Compare,
     FindLosses,
@@ -273,7 +272,6 @@ impl State {
             Some(Work::Approach) => self.approach(spare),
             Some(Work::WriteMoved) => self.write_moved(),
             Some(Work::RunEarlier) => self.run_earlier(spare),
-            Some(Work::Sweep) => self.sweep_more(spare),
             Some(Work::Advise) => self.advise_more(spare),
             Some(Work::Compare) => self.compare_more(spare),
             Some(Work::FindLosses) => self.find_losses_more(spare),
@@ -297,13 +295,13 @@ impl State {
     }
 
     pub fn update(&mut self, msg: Msg) -> Vec<Effect> {
-        let names = (self.view_names(), self.sweep_link().to_owned());
+        let names = (self.view_names(), self.sweep_link().map(str::to_owned));
         self.handle(msg);
         if !matches!(self.overlay, Some(Overlay::Share)) {
             self.write_draft();
         }
         self.leave_tour_for_script();
-        if self.view_names() != names.0 || self.sweep_link() != names.1 {
+        if self.view_names() != names.0 || self.sweep_link() != names.1.as_deref() {
             self.remember_soon();
         }
         std::mem::take(&mut self.effects)
@@ -325,13 +323,11 @@ impl State {
             Msg::Advise => self.advise(),
             Msg::Pin(pinned) => self.pin(pinned),
             Msg::Revert => self.revert(),
-            Msg::Sweep(asked) => self.begin_sweep(&asked),
-            Msg::SweepLengths(line) => {
-                self.begin_sweep(&[format!("for@{line}")]);
-                self.overlay = Some(Overlay::Sweep);
-            }
-            Msg::StopSweep => self.sweep.stop(),
-            Msg::OpenSwept(number) => self.open_swept(number),
+            Msg::Sweep(asked) => self.open_sweep(asked, ""),
+            Msg::SweepLink(fragment) => self.link_sweep(fragment),
+            Msg::OpenSwept(fragment, is_alone) => self.open_swept(&fragment, is_alone),
+            Msg::ExplainSwept(_) | Msg::AddDesign(_) | Msg::Export(_) => {}
+            Msg::Desk(Desk::Sweep) => self.return_to_sweep(),
             Msg::Desk(desk) => self.show_desk(desk),
             Msg::Play(fragment) => self.play_brought(&fragment),
             Msg::Moment(time, _) => self.seek(time),
@@ -461,7 +457,6 @@ impl State {
             Msg::MoreSettings(owner) => self.list_more_settings(owner),
             Msg::Choose(place, value) => self.choose_value(place, &value),
             Msg::Drag(place, steps) => self.drag_value(place, steps),
-            Msg::TryAll(asked) => self.try_all(asked),
             Msg::LookUp(word) => (self.reference, self.looked_up) = (true, word.into()),
             Msg::ShowSettings(open) => self.show_settings(open),
             Msg::Theme(theme) => self.set_theme(theme),

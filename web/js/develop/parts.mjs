@@ -5,7 +5,7 @@ import { addSingle } from "../single.mjs";
 
 const PROFILE = "wasm-dev";
 /** The programs of index.html that the page loads only when a reader needs them. */
-export const LATER = ["readers", "markdown", "images"];
+export const LATER = ["readers", "markdown", "images", "sweeps"];
 
 export const compileFirst = () => compile("the engine and the interface", PROFILE, ["--bin", "engine", "--bin", "highwater-web"]);
 

@@ -15,6 +15,7 @@ pub mod secrets;
 pub mod shared;
 pub mod shelf;
 pub mod storage;
+pub mod sweep;
 pub mod text;
 pub mod track;
 pub mod view;

@@ -38,13 +38,17 @@ pub enum Msg {
     Pin(bool),
     /// Go back to the script of the earlier run.
     Revert,
-    /// Run the script with all values of these, written as for `highwater sweep`.
+    /// Open a table that varies these, written as for `highwater sweep`.
     Sweep(Vec<String>),
-    /// Open the sweep over the lengths of the fault on this line.
-    SweepLengths(u32),
-    StopSweep,
-    /// Show the sweep's run of this number.
-    OpenSwept(usize),
+    /// The table now has the link with this fragment.
+    SweepLink(String),
+    /// Show the run of a cell, by its fragment. `true` opens it as a script of its own.
+    OpenSwept(String, bool),
+    /// Find the reason of the run with this fragment. The engine never gets this or the next two.
+    ExplainSwept(String),
+    /// The table's menus, each with the index of an item.
+    AddDesign(usize),
+    Export(usize),
     Desk(Desk),
     /// Open this fragment, which was made of the reader's files.
     Play(String),
@@ -114,8 +118,6 @@ pub enum Msg {
     Choose(u32, String),
     /// Make that value so many steps larger than it was at first, until [`Msg::LetGo`].
     Drag(u32, i32),
-    /// Open the sweep, and begin it with this, written as for `highwater sweep`.
-    TryAll(String),
     /// Open the language's reference at this word.
     LookUp(String),
     ShowReference(bool),
@@ -203,6 +205,15 @@ pub enum Desk {
     Brought,
     /// A script that was made of those, with a way back to them.
     Replay,
+    /// A table of runs.
+    Sweep,
+}
+
+impl Desk {
+    /// Whether the script and its run are shown.
+    pub fn has_script(self) -> bool {
+        matches!(self, Desk::Script | Desk::Replay)
+    }
 }
 
 /// What can happen to the reader's own scripts.
@@ -496,7 +507,9 @@ pub enum Overlay {
     More,
     Speed,
     Graphs,
-    Sweep,
+    /// The menus of the table.
+    Designs,
+    Exports,
     /// The list of views, above the one that is open.
     Tabs,
     Help,

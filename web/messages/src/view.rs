@@ -186,7 +186,7 @@ pub enum View {
     Stage(Stage),
     Start(Start),
     State(String),
-    Sweep(Box<Sweep>),
+    Sweep(crate::sweep::Opening),
     Title(String),
     /// Start, end and kind of each token, in one flat list.
     Tokens(Vec<u32>),

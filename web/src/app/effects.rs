@@ -174,7 +174,7 @@ fn dress(Appearance { lang, theme, shortcuts, .. }: Appearance) {
 }
 
 /// Where the page may not save files, it shows the script to be copied by hand.
-fn save_text(text: String, name: &str, on: &Callback<Msg>) {
+pub(crate) fn save_text(text: String, name: &str, on: &Callback<Msg>) {
     let encoded = String::from(js_sys::encode_uri_component(&text));
     // With a type of text, browsers would add `.txt` to the name.
     if !picture::save(&format!("data:application/octet-stream,{encoded}"), name) {

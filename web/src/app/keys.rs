@@ -94,7 +94,9 @@ fn pressed(event: &KeyboardEvent) -> Option<Msg> {
         dom::focus(&opener);
         return Some(Msg::Open(None));
     }
-    if event.default_prevented() || event.alt_key() || dom::takes_keys(event) {
+    // A table has no time to move through, and scrolls by these keys.
+    let is_elsewhere = dom::takes_keys(event) || dom::query(".sweep").is_some();
+    if event.default_prevented() || event.alt_key() || is_elsewhere {
         return None;
     }
     if event.ctrl_key() || event.meta_key() {

@@ -9,7 +9,7 @@ use crate::components::{
     flow::Flow, header::*, lesson::LessonPanel, messages::MessagesPanel, more,
     overview_card::OverviewCard, problems::*, records::RecordsPanel, reference::Reference,
     settings::Settings, splitter::Pane, splitter::Splitter, stage::Stage, story::Story,
-    transport::Transport, verdict::VerdictPanel, views, why_card::WhyCard,
+    sweep::SweepPanel, transport::Transport, verdict::VerdictPanel, views, why_card::WhyCard,
     workspace::WorkspacePanel,
 };
 use crate::i18n::{self, Texts};
@@ -64,12 +64,20 @@ fn Whole(props: &AppProps) -> Html {
             stop.set(false);
         }
     });
-    let layout = Layout { port: &props.port, reading, page: &page, ui: &ui, x: i18n::texts(lang) };
+    let layout = Layout {
+        port: &props.port,
+        store: &props.store,
+        reading,
+        page: &page,
+        ui: &ui,
+        x: i18n::texts(lang),
+    };
     html! { <ContextProvider<Ui> context={ui.clone()}>{ layout.draw() }</ContextProvider<Ui>> }
 }
 
 struct Layout<'a> {
     port: &'a Shared<Port>,
+    store: &'a Store,
     /// Whether a narrow screen shows the story in place of the run.
     reading: UseStateHandle<bool>,
     page: &'a Page,
@@ -80,12 +88,12 @@ struct Layout<'a> {
 impl Layout<'_> {
     fn draw(&self) -> Html {
         let (page, ui, x) = (self.page, self.ui, self.x);
-        let is_brought = page.desk == Desk::Brought;
+        let has_script = page.desk.has_script();
         let head = if ui.embed { frame_header(ui, page, x) } else { header(ui, page, x) };
         let side = if *self.reading { Some("reading") } else { page.editing.then_some("editing") };
         let learning = page.learning.then_some("learning");
         let told = page.is_told.then_some(if ui.embed { "told" } else { "receiving" });
-        let class = if is_brought { classes!("brought") } else { classes!(side, learning, told) };
+        let class = if has_script { classes!(side, learning, told) } else { classes!("brought") };
         // The story's buttons act on the run, so that comes back into sight.
         let reading = self.reading.setter();
         let onclick = move |event: MouseEvent| {
@@ -93,23 +101,23 @@ impl Layout<'_> {
                 reading.set(false);
             }
         };
-        let lesson = page.lesson.filter(|_| !is_brought);
+        let lesson = page.lesson.filter(|_| has_script);
         html! {
             <>
                 { head }
-                <main data-tab={if is_brought { Tab::Charts } else { page.tab }.word()} {class}
+                <main data-tab={if has_script { page.tab } else { Tab::Charts }.word()} {class}
                     {onclick} data-lesson={lesson.map(|goal| if goal { "goal" } else { "watch" })}>
                     if !ui.embed {
-                        if !is_brought { { self.intro() } }
+                        if has_script { { self.intro() } }
                         // It stays behind the reader's files, with its history.
                         { self.script() }
                         <Splitter pane={Pane::Script} label={x.resize_script} />
-                        if page.reference && !is_brought { <Reference word={&page.looked_up} /> }
+                        if page.reference && has_script { <Reference word={&page.looked_up} /> }
                     }
-                    if is_brought { <WorkspacePanel /> } else { { self.center() } }
+                    { self.desk() }
                     if ui.embed && page.settings { { self.settings() } }
                 </main>
-                if !ui.embed && !is_brought && !page.is_told {
+                if !ui.embed && has_script && !page.is_told {
                     { views::pages(ui, page, &self.reading, x) }
                 }
                 if let Some(Overlay::Setting(key, place)) = &page.overlay {
@@ -122,6 +130,17 @@ impl Layout<'_> {
                 <Dialogs overlay={page.overlay.clone()}
                     shortcuts={page.appearance.shortcuts} />
             </>
+        }
+    }
+
+    fn desk(&self) -> Html {
+        match self.page.desk {
+            Desk::Brought => html! { <WorkspacePanel /> },
+            Desk::Sweep => html! {
+                <SweepPanel store={self.store.clone()} ui={self.ui.clone()}
+                    overlay={self.page.overlay.clone()} />
+            },
+            Desk::Script | Desk::Replay => self.center(),
         }
     }
 
@@ -175,11 +194,19 @@ impl Layout<'_> {
         };
         html! {
             <div class="center" id="cluster" tabindex="-1">
+                if page.is_from_table {
+                    <button class="link to-table" onclick={self.ui.say(Msg::Desk(Desk::Sweep))}
+                        data-testid="back-to-table">
+                        { "← " }{ highwater_words::sweep(self.ui.lang).back }
+                    </button>
+                }
                 { self.banners() }
                 if page.empty { <Empty /> }
                 if page.errors && (embed || page.run.is_none()) { <NoRun /> }
                 if page.is_told { <Title /> }
-                if run.is_some() { <VerdictPanel /> }
+                if run.is_some() {
+                    <VerdictPanel offers_table={!embed && !page.learning && !page.is_told} />
+                }
                 if !embed { { more::experiment(page.overlay.as_ref()) } }
                 <div {class}>
                     if let Some(run) = &page.run {

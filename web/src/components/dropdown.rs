@@ -25,7 +25,7 @@ pub(crate) enum Row {
 pub(crate) struct Item {
     id: AttrValue,
     test_id: Option<AttrValue>,
-    words: &'static str,
+    words: AttrValue,
     hint: &'static str,
     is_chosen: Option<bool>,
     msg: Msg,
@@ -37,7 +37,12 @@ impl Item {
         [words, hint]: [&'static str; 2],
         msg: Msg,
     ) -> Item {
-        Item { id: id.into(), test_id: None, words, hint, is_chosen: None, msg }
+        Item { id: id.into(), test_id: None, words: words.into(), hint, is_chosen: None, msg }
+    }
+
+    /// With words that aren't fixed.
+    pub(crate) fn worded(id: &'static str, words: String, msg: Msg) -> Item {
+        Item { words: words.into(), ..Item::new(id, ["", ""], msg) }
     }
 
     /// Gives it a `data-testid`, besides its id in `data-act`.
@@ -98,7 +103,7 @@ struct ListProps {
 #[component]
 fn List(props: &ListProps) -> Html {
     let (ui, _) = use_ui();
-    let opener = format!("#app [data-testid={}]", props.id);
+    let opener = format!(":is(#app, #table) [data-testid={}]", props.id);
     let node = use_popup(&opener);
     let (shown, beside) = (node.clone(), opener.clone());
     // Another first row means another list, such as that of the other formats.
@@ -159,7 +164,7 @@ fn button(ui: &Ui, item: &Item) -> Html {
         <button role={if item.is_chosen.is_some() { "menuitemradio" } else { "menuitem" }}
             aria-checked={item.is_chosen.map(|it| it.to_string())} tabindex="-1" {onclick}
             data-act={&item.id} data-testid={item.test_id.clone()}>
-            <span>{ item.words }</span>
+            <span>{ &item.words }</span>
             if !item.hint.is_empty() { <small>{ item.hint }</small> }
         </button>
     }

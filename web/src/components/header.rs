@@ -55,8 +55,10 @@ pub(crate) fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
                     data-testid="check-setup">{ x.check_setup }</button>
             }
             { language(ui, x) }
-            // No link holds the reader's files.
-            if !is_brought { { menu("share-menu", "wide", x.share, Overlay::Share, forms) } }
+            // No link holds the reader's files, and a table has its own button.
+            if page.desk.has_script() {
+                { menu("share-menu", "wide", x.share, Overlay::Share, forms) }
+            }
             { menu("more", "quiet opens", x.more, Overlay::More, rows) }
         </header>
     }

@@ -3,7 +3,6 @@
 use super::advice::AdviceList;
 use super::dropdown::{Item, Row, command};
 use super::losses::LossesPanel;
-use super::sweep::SweepPanel;
 use super::views;
 use crate::browser::single;
 use crate::i18n::{self, Texts};
@@ -17,7 +16,7 @@ fn open(overlay: Overlay) -> Msg {
 
 /// On a narrow screen it also has what doesn't fit into the header.
 pub(crate) fn rows(page: &Page, is_narrow: bool) -> Vec<Row> {
-    let (x, has_script) = (i18n::texts(page.appearance.lang), page.desk != Desk::Brought);
+    let (x, has_script) = (i18n::texts(page.appearance.lang), page.desk.has_script());
     let mut rows = Vec::new();
     if is_narrow {
         if has_script {
@@ -62,7 +61,7 @@ fn experiments(page: &Page, x: &'static Texts) -> Vec<Row> {
     let all = [
         (run.has_harms, row("advise", [x.advice_more, ""], Msg::Advise)),
         (is_free, row("pin", [diff.pin, diff.pin_help], Msg::Pin(true))),
-        (is_free, row("sweep", [sweep.title, ""], open(Overlay::Sweep))),
+        (is_free, row("sweep", [sweep.title, ""], Msg::Sweep(Vec::new()))),
         (is_free, row("losses", [x.losses, ""], open(Overlay::Losses))),
         (page.lesson.is_none(), views::row(Tab::Compare, page.tab, x)),
     ];
@@ -83,7 +82,6 @@ pub(crate) fn experiment(open: Option<&Overlay>) -> Html {
     html! {
         <div class="drop">
             if open == Some(&Overlay::Advice) { <AdviceList /> }
-            if open == Some(&Overlay::Sweep) { <SweepPanel /> }
             <LossesPanel open={open == Some(&Overlay::Losses)} />
         </div>
     }

@@ -1,144 +1,137 @@
-//! One or two settings with all their values, as a strip or a grid of runs.
+//! Shows the table of runs, which is another program (`crate::table`), and waits for that to load.
 
-use super::drop::Popup;
-use super::verdict::sign;
-use super::{options, prose};
-use crate::browser::dom;
-use crate::msg::Msg;
+use crate::browser::{clock, dom};
+use crate::msg::{Desk, Msg, Overlay};
 use crate::shared::Shared;
-use crate::store::{Ui, use_ui, use_view};
-use crate::text::count;
-use crate::view::{Grid, Query, Sweep, Variable, View};
+use crate::store::{Store, Ui};
+use crate::view::{Query, View};
+use crate::wire::{Request, decode, encode};
+use highwater_web_messages::sweep::Frame;
+use js_sys::{Function, Uint8Array};
+use std::cell::RefCell;
+use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
-/// The name of each of the two variables, and its values as they are typed.
-type Asked = [(String, String); 2];
-
-#[component]
-pub(crate) fn SweepPanel() -> Html {
-    let view = use_view(Query::Sweep);
-    html! { if matches!(*view, View::Sweep(_)) { <Form {view} /> } }
+#[wasm_bindgen]
+extern "C" {
+    /// From `web/js/src/start/sweeps.js`. Takes the bytes of an `Option<Frame>`.
+    #[wasm_bindgen(js_namespace = highwaterStart, js_name = showTable)]
+    fn show_table(frame: &[u8], lang: &str, hear: &Function);
 }
 
 #[derive(Properties, PartialEq)]
-struct FormProps {
-    view: Shared<View>,
+pub(crate) struct SweepProps {
+    pub store: Store,
+    pub ui: Ui,
+    pub overlay: Option<Overlay>,
 }
 
-fn written(variable: Option<&Variable>) -> (String, String) {
-    variable.map(|it| (it.name.clone(), it.values.join(","))).unwrap_or_default()
+pub(crate) enum Heard {
+    /// `None` if the table's program hasn't loaded.
+    Table(Option<Msg>),
+    /// The answer to a query of the page, or of the guest with this fragment.
+    View(String, Shared<View>),
+    Again,
 }
 
-#[component]
-fn Form(props: &FormProps) -> Html {
-    let (ui, x) = use_ui();
-    let sweep = if let View::Sweep(sweep) = &*props.view { Some(&**sweep) } else { None };
-    let asked = use_state(|| match sweep.and_then(|sweep| sweep.grid.as_ref()) {
-        Some(grid) => [0, 1].map(|index| written(grid.variables.get(index))),
-        None => [written(sweep.and_then(|sweep| sweep.offered.first())), written(None)],
-    });
-    let (Some(sweep), t) = (sweep, highwater_words::sweep(ui.lang)) else { return Html::default() };
-    let grid = sweep.grid.as_ref();
-    let is_running = grid.is_some_and(|grid| grid.is_running);
-    let named = asked.iter().filter(|(name, _)| !name.is_empty());
-    let start = Msg::Sweep(named.map(|(name, values)| format!("{name}={values}")).collect());
-    let msg = if is_running { Msg::StopSweep } else { start };
-    let submit = ui.on.reform(move |event: SubmitEvent| {
-        event.prevent_default();
-        msg.clone()
-    });
-    let status =
-        grid.map(|it| t.progress(&count(it.cells.len()), &count(it.runs))).unwrap_or_default();
-    html! {
-        <Popup id="sweep" title={t.title} {status} finished={grid.is_some() && !is_running}>
-            <form class="sweep" onsubmit={submit}>
-                { for [0, 1].map(|index| variable(&ui, sweep, &asked, index)) }
-                <button class={(!is_running).then_some("primary")} data-testid="sweep-start">
-                    { if is_running { x.compare_stop } else { t.start } }
-                </button>
-                if let Some(problem) = &sweep.problem { <p role="alert">{ prose(problem) }</p> }
-            </form>
-            if let Some(grid) = grid {
-                if is_running {
-                    <progress max={grid.runs.to_string()} value={grid.cells.len().to_string()}
-                        aria-label={t.running}></progress>
-                }
-                <div class="swept">{ table(&ui, grid) }<p class="muted">{ t.open }</p></div>
-            }
-        </Popup>
-    }
+pub(crate) struct SweepPanel {
+    frame: Frame,
+    has_failed: bool,
+    /// The number of its query, and the request that ends its guest.
+    query: u32,
+    dismiss: Option<Request>,
 }
 
-fn variable(ui: &Ui, sweep: &Sweep, asked: &UseStateHandle<Asked>, index: usize) -> Html {
-    let t = highwater_words::sweep(ui.lang);
-    let set = |new: Box<dyn Fn(String) -> (String, String)>| {
-        let asked = asked.clone();
-        move |event: &Event| {
-            let mut both = (*asked).clone();
-            both[index] = new(dom::value(event));
-            asked.set(both);
-        }
+thread_local! {
+    /// The table can speak after its panel has gone.
+    static HEAR: RefCell<Callback<Option<Msg>>> = RefCell::default();
+    static LISTENER: Function = {
+        let hear = |bytes: Option<Uint8Array>| {
+            HEAR.with_borrow(Clone::clone).emit(bytes.map(|it| decode(&it.to_vec())));
+        };
+        Closure::<dyn Fn(_)>::new(hear).into_js_value().unchecked_into()
     };
-    let (offered, (name, values)) = (sweep.offered.clone(), asked[index].clone());
-    let choose = set(Box::new(move |name| written(offered.iter().find(|it| it.name == name))));
-    let own = name.clone();
-    let write = set(Box::new(move |values| (own.clone(), values)));
-    let label = sweep.offered.iter().find(|it| it.name == name).map_or(&name, |it| &it.label);
-    let nothing = (index > 0).then(|| (String::new(), t.nothing.to_owned()));
-    let all = sweep.offered.iter().map(|it| (it.name.clone(), it.label.clone()));
-    html! {
-        <div>
-            <label>
-                <span>{ [t.columns, t.rows][index] }</span>
-                <select onchange={move |event| choose(&event)}
-                    data-testid={format!("sweep-name-{index}")}>
-                    { options(&name, nothing.into_iter().chain(all)) }
-                </select>
-            </label>
-            if !name.is_empty() {
-                <input value={values} oninput={move |event: InputEvent| write(&event)}
-                    aria-label={t.values(label)} spellcheck="false" autocapitalize="off"
-                    data-testid={format!("sweep-values-{index}")} />
-            }
-        </div>
-    }
 }
 
-fn table(ui: &Ui, grid: &Grid) -> Html {
-    let (columns, rows) = (&grid.variables[0], grid.variables.get(1));
-    let cell = |number: usize| {
-        let Some(cell) = grid.cells.get(number) else { return html! { <td></td> } };
-        let open = ui.on.reform(move |_: MouseEvent| {
-            dom::focus("#cluster");
-            Msg::OpenSwept(number)
+fn show(frame: Option<&Frame>, ui: &Ui) {
+    LISTENER.with(|hear| show_table(&encode(&frame), ui.lang.tag(), hear));
+}
+
+impl SweepPanel {
+    /// The engine runs the cell's script as its guest.
+    fn explain(&mut self, context: &Context<Self>, fragment: String) {
+        let (guest, link) = (Store::aside(), context.link().clone());
+        let own = guest.clone();
+        let hear = Callback::from(move |response| drop(own.hear(response)));
+        self.dismiss = Some(context.props().store.invite(&guest, fragment.clone(), hear));
+        guest.watch(Query::Verdict, move |(_, view)| {
+            link.send_message(Heard::View(fragment.clone(), view));
         });
-        html! {
-            <td><button class={&cell.tone} onclick={open} title={cell.sentence.clone()}
-                disabled={!cell.can_run}
-                aria-current={(grid.opened == Some(number)).then_some("true")}>
-                <span class="sign" aria-hidden="true">{ sign(&cell.tone) }</span>{ &cell.words }
-            </button></td>
+    }
+}
+
+impl Component for SweepPanel {
+    type Message = Heard;
+    type Properties = SweepProps;
+
+    fn create(context: &Context<Self>) -> SweepPanel {
+        HEAR.set(context.link().callback(Heard::Table));
+        let link = context.link().clone();
+        let query = context.props().store.watch(Query::Sweep, move |(_, view)| {
+            link.send_message(Heard::View(String::new(), view));
+        });
+        SweepPanel { frame: Frame::default(), has_failed: false, query, dismiss: None }
+    }
+
+    fn update(&mut self, context: &Context<Self>, heard: Heard) -> bool {
+        match heard {
+            Heard::Table(None) => self.has_failed = true,
+            Heard::Again => self.has_failed = false,
+            Heard::Table(Some(Msg::ExplainSwept(fragment))) => self.explain(context, fragment),
+            Heard::Table(Some(msg)) => context.props().ui.on.emit(msg),
+            Heard::View(fragment, view) => match &*view {
+                View::Sweep(opening) => self.frame.opening.clone_from(opening),
+                View::Verdict(own) => self.frame.reason = Some(fragment).zip(own.second.clone()),
+                _ => {}
+            },
         }
-    };
-    let width = columns.values.len();
-    let row = |index: usize| {
+        true
+    }
+
+    fn rendered(&mut self, context: &Context<Self>, _: bool) {
+        let SweepProps { ui, overlay, .. } = context.props();
+        (self.frame.lang, self.frame.embed) = (ui.lang, ui.embed);
+        self.frame.overlay.clone_from(overlay);
+        if self.frame.opening.number > 0 && !self.has_failed {
+            show(Some(&self.frame), ui);
+        }
+    }
+
+    fn view(&self, context: &Context<Self>) -> Html {
+        let ui = &context.props().ui;
+        let t = highwater_words::texts(ui.lang);
         html! {
-            <tr>
-                if let Some(rows) = rows {
-                    <th scope="row">{ format!("{} = {}", rows.label, rows.values[index]) }</th>
+            <div class="panel banner before-table" role="status">
+                if self.has_failed {
+                    { t.sweep.not_loaded }
+                    <button onclick={context.link().callback(|_| Heard::Again)} data-testid="again">
+                        { t.bring.try_again }
+                    </button>
+                } else {
+                    <progress aria-label={t.sweep.running}></progress>
                 }
-                { for (index * width..(index + 1) * width).map(cell) }
-            </tr>
+                <button onclick={ui.say(Msg::Desk(Desk::Script))}>{ t.page.close }</button>
+            </div>
         }
-    };
-    html! {
-        <table>
-            <caption>{ &columns.label }</caption>
-            <thead><tr>
-                if rows.is_some() { <td></td> }
-                { for columns.values.iter().map(|value| html! { <th scope="col">{ value }</th> }) }
-            </tr></thead>
-            <tbody>{ for (0..grid.runs / width).map(row) }</tbody>
-        </table>
+    }
+
+    fn destroy(&mut self, context: &Context<Self>) {
+        let SweepProps { store, ui, .. } = context.props();
+        store.unwatch(self.query);
+        self.dismiss.take().into_iter().for_each(|dismiss| store.request(dismiss));
+        show(None, ui);
+        if dom::has_focus(dom::query("#table").map(Into::into)) {
+            clock::next_frame(|_| dom::focus("#cluster"));
+        }
     }
 }

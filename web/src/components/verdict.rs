@@ -16,8 +16,13 @@ const SHORT_MAX: usize = 34;
 /// So many more fit without the button.
 const BUTTON: usize = 18;
 
+#[derive(Properties, PartialEq)]
+pub(crate) struct VerdictProps {
+    pub offers_table: bool,
+}
+
 #[component]
-pub(crate) fn VerdictPanel() -> Html {
+pub(crate) fn VerdictPanel(props: &VerdictProps) -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Verdict);
     let verdict = if let View::Verdict(verdict) = &*view { Some(verdict) } else { None };
@@ -42,6 +47,7 @@ pub(crate) fn VerdictPanel() -> Html {
                 </p>
             }
             <div class="next" tabindex="-1">{ next(&ui, &verdict.next, x) }</div>
+            if props.offers_table { { against_failures(&ui) } }
             if let Some(why) = &verdict.no_effect {
                 <p class={if is_replaced { "second" } else { "remarks" }} role="status"
                     data-testid="no-effect">{ why }</p>
@@ -50,6 +56,11 @@ pub(crate) fn VerdictPanel() -> Html {
             if !ui.embed { { failures(&ui, verdict, x) } }
         </section>
     }
+}
+
+fn against_failures(ui: &Ui) -> Html {
+    let open = ui.say(Msg::Sweep(vec!["failure".to_owned()]));
+    button("link against", "against-failures", highwater_words::sweep(ui.lang).against, open)
 }
 
 /// Of a long line, only the first sentence is large.

@@ -5,12 +5,13 @@ use super::files::File;
 
 const EXPLAIN: &str = "crates/explain/src/";
 /// The code that words or draws a run.
-const VIEWS: [&str; 7] = [
+const VIEWS: [&str; 8] = [
     "crates/chart/",
     "crates/cli/",
     "crates/lesson/",
     "crates/report/",
     "crates/series/",
+    "crates/sweep/",
     "crates/wasm/",
     "web/",
 ];

@@ -21,6 +21,8 @@ const ALLOWED: &[(&str, &str)] = &[
     ("report", "protocol sim scenario compare explain series"),
     ("lesson", "words protocol sim scenario explain report"),
     ("chart", "words protocol sim scenario compare explain series"),
+    // Its tests compare it with a drill.
+    ("sweep", "words protocol sim trials scenario explain report chart import"),
     ("image", "scenario"),
     ("lookup", "words scenario"),
     ("incident", "words protocol sim scenario import explain report chart lookup"),
@@ -30,13 +32,13 @@ const ALLOWED: &[(&str, &str)] = &[
     (
         "wasm",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident series",
+         lookup incident series sweep",
     ),
     // The tests of `cli` write the TypeScript types of `wasm`.
     (
         "cli",
         "words protocol sim scenario import search compare explain report lesson chart \
-         lookup incident conformance live wasm trials image series",
+         lookup incident conformance live wasm trials image series sweep",
     ),
     ("web-messages", "words protocol scenario explain lesson chart"),
     (
@@ -45,8 +47,9 @@ const ALLOWED: &[(&str, &str)] = &[
          series",
     ),
     ("web-readers", "words protocol scenario import chart image lookup incident web-messages"),
-    ("web", "words protocol web-messages"),
-    ("bench", "words protocol sim scenario import search explain report incident"),
+    ("web-sweeps", "words sim scenario sweep web-messages"),
+    ("web", "words protocol web-messages web-sweeps"),
+    ("bench", "words protocol sim scenario import search explain report incident sweep trials"),
     ("bindgen", ""),
     ("xtask", ""),
 ];

@@ -12,8 +12,8 @@ const TEXTS: &str = "crates/words/texts/en.ftl";
 const TABLES: [&str; 2] = ["crates/scenario/settings.txt", "crates/scenario/presets/presets.txt"];
 
 /// Parts of the program that look their texts up by name; tests of theirs look for each.
-const BY_NAME: [&str; 8] =
-    ["awaited-", "error-", "guarantee-", "harm-", "life-", "saw-", "wait-", "word-"];
+const BY_NAME: [&str; 9] =
+    ["awaited-", "error-", "failure-", "guarantee-", "harm-", "life-", "saw-", "wait-", "word-"];
 
 /// Parts that are enums: `wanted-broker-id` is read as `Wanted::BrokerId`.
 const AS_ENUM: [&str; 3] = ["group-", "thing-", "wanted-"];

@@ -64,7 +64,7 @@ fn scenario(argument: &str, lang: Lang) -> Result<Scenario, Failure> {
     let others = [
         Window::of_link(link).map(|window| window.to_string()),
         source.before.as_ref().map(|before| link::encode_before(before)),
-        link::decode_sweep(link).map(|axes| link::encode_sweep(&axes)),
+        source.sweep.as_ref().map(link::Sweep::encode),
     ];
     let others: String = others.into_iter().flatten().collect();
     Ok(Scenario { text: text.into_owned(), view: format!("{}{others}", source.view) })

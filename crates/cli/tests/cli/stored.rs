@@ -83,6 +83,7 @@ fn every_stored_file_opens() {
     open_lesson(&mut stored);
     open_searches(&mut stored);
     open_baselines(&mut stored);
+    open_table(&mut stored);
     outputs::open(&mut stored);
     #[cfg(unix)]
     journals::open(&mut stored);
@@ -144,6 +145,13 @@ fn open_scripts(stored: &mut Stored) {
     for picture in ["pictures/notes.svg", "pictures/notes.png"] {
         let card = stored.call(&format!("render {picture} --view card -o -"), 0);
         assert!(card.contains("Note 2 of 3, at 5.9 s"), "{picture} opens at another instant");
+    }
+}
+
+fn open_table(stored: &mut Stored) {
+    let table = stored.call("sweep links/table.txt failure=none", 0);
+    for part in ["A · loss.hw: 3 replicas", "B · safe.hw: acks=all", "\nA follower hangs "] {
+        assert!(table.contains(part), "{part} is missing:\n{table}");
     }
 }
 

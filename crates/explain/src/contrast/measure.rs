@@ -22,22 +22,8 @@ const WRITES: Measure = Measure::Harm(Kind::Writes);
 const READS: Measure = Measure::Harm(Kind::Reads);
 
 impl Measure {
-    /// The columns of a sweep's CSV.
-    pub const COLUMNS: [(Measure, &str); 10] = [
-        (Measure::Harm(Kind::Lost), "lost"),
-        (Measure::Harm(Kind::Skipped), "skipped"),
-        (Measure::Harm(Kind::AtRisk), "at_risk"),
-        (Measure::Harm(Kind::Duplicated), "duplicated"),
-        (Measure::Harm(Kind::Repeated), "repeated"),
-        (Measure::Harm(Kind::Failed), "failed"),
-        (Measure::Harm(Kind::Reordered), "reordered"),
-        (WRITES, "writes_stopped_us"),
-        (READS, "reads_stopped_us"),
-        (Measure::Latency, "latency_us"),
-    ];
-
     /// Consumers and groups share their measures.
-    pub(crate) fn of(kind: Kind) -> Measure {
+    pub fn of(kind: Kind) -> Measure {
         Measure::Harm(match kind {
             Kind::Idle => Kind::Reads,
             Kind::Lagging => Kind::Behind,
@@ -47,7 +33,7 @@ impl Measure {
     }
 
     /// The harms that any of these runs states, the worst first.
-    pub(crate) fn stated(runs: &[&Scorecards]) -> Vec<Measure> {
+    pub fn stated(runs: &[&Scorecards]) -> Vec<Measure> {
         let totals = runs.iter().flat_map(|cards| &cards.totals).filter(|total| total.is_stated);
         let mut ranks = Vec::from_iter(totals.map(|total| total.rank));
         order::sort(&mut ranks);
@@ -58,7 +44,7 @@ impl Measure {
         Measure::stated(&[cards]).first().copied()
     }
 
-    pub(crate) fn name(self, lang: Lang) -> &'static str {
+    pub fn name(self, lang: Lang) -> &'static str {
         match self {
             Measure::Harm(kind) => crate::message::harms::name(kind, lang),
             Measure::Latency => highwater_words::diff(lang).latency,
@@ -66,11 +52,11 @@ impl Measure {
         }
     }
 
-    pub(crate) fn is_time(self) -> bool {
+    pub fn is_time(self) -> bool {
         !matches!(self, Measure::Harm(kind) if !kind.is_time())
     }
 
-    fn is_limit(self) -> bool {
+    pub fn is_limit(self) -> bool {
         matches!(self, Measure::Harm(kind) if kind.is_limit())
     }
 

@@ -31,6 +31,26 @@ impl Action {
         }
     }
 
+    pub(crate) fn nodes_mut(&mut self) -> Vec<&mut Spanned<NodeRef>> {
+        match self {
+            Action::Timed(timed) => timed.action.nodes_mut(),
+            Action::Process { node, .. }
+            | Action::Roll { node, .. }
+            | Action::Restart { node, .. }
+            | Action::LogDir { node, .. }
+            | Action::Space { node, .. }
+            | Action::SlowDisk { node, .. }
+            | Action::SlowBroker { node, .. }
+            | Action::HealNode { node, .. }
+            | Action::Set { target: ConfigTarget::Brokers(node), .. }
+            | Action::Unset { target: ConfigTarget::Brokers(node), .. }
+            | Action::DeleteShutdownFile { node }
+            | Action::Truncate { node, .. } => vec![node],
+            Action::Link { link: LinkRef { from, to, .. }, .. } => vec![from, to],
+            _ => Vec::new(),
+        }
+    }
+
     pub(crate) fn settings(&self) -> &[Setting] {
         match self.bare() {
             Action::Roll { settings, .. }
@@ -84,7 +104,12 @@ impl Action {
 impl NodeRef {
     /// Whether it is whichever broker has a role.
     pub fn is_role(&self) -> bool {
-        matches!(self, NodeRef::Leader(_) | NodeRef::Coordinator(_))
+        matches!(self, NodeRef::Leader(_) | NodeRef::Follower(_) | NodeRef::Coordinator(_))
+    }
+
+    /// Whether it stands for nodes that the [layout](crate::layout) decides.
+    pub fn needs_layout(&self) -> bool {
+        matches!(self, NodeRef::Replicas(_) | NodeRef::Relative(..))
     }
 }
 

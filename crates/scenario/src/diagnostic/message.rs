@@ -122,7 +122,7 @@ pub(super) fn help(problem: &Problem, texts: &Texts) -> Option<String> {
         Unexpected { found } if crate::keys::find(found).is_some() => t.key_value.to_owned(),
         Unexpected { found } if TIMING_WORDS.contains(&found.as_str()) => t.timing.to_owned(),
         Unexpected { .. } => t.left_over.to_owned(),
-        Role { found } => t.role(found),
+        RoleMayHaveMoved { .. } | RoleIsVacant { .. } => t.name_the_node.to_owned(),
         Missing { wanted: Wanted::Node } | Wrong { wanted: Wanted::Node, .. } => t.nodes.to_owned(),
         KeyNotHere { belongs, .. } => t.belongs(&belongs.say(texts)),
         IdempotenceNeedsFewInFlight => t.idempotence_off.to_owned(),
@@ -153,7 +153,9 @@ fn help_with_action(problem: &Problem, texts: &Texts) -> Option<String> {
     Some(match problem {
         NotModelled { hint } | OtherWords { hint, .. } => hint.help(texts).to_owned(),
         Missing { wanted } | Wrong { wanted, .. } => t.such_as(usual_words(*wanted)?),
-        RoleOfWhat { found } if found == "leader" => t.such_as("leader of orders/0"),
+        RoleOfWhat { found } if found != "coordinator" => {
+            t.such_as(&format!("{found} of orders/0"))
+        }
         RoleOfWhat { .. } => t.such_as("coordinator of group billing"),
         RoleNeedsTime => t.slow_from_start.to_owned(),
         NeedsPartition { topic } => t.such_as(&format!("{topic}/0")),

@@ -213,7 +213,12 @@ impl Lowering<'_> {
             NodeRef::Brokers(ids) => self.known_brokers(ids, node.span),
             NodeRef::Racks(names) => self.rack_nodes(names),
             NodeRef::AllBrokers => self.brokers.iter().map(|spec| spec.id).collect(),
-            NodeRef::Leader(_) | NodeRef::Coordinator(_) => vec![Aimed::PLACEHOLDER],
+            role if role.is_role() => vec![Aimed::PLACEHOLDER],
+            // The layout has settled all that it can.
+            open if open.needs_layout() => {
+                self.report(node.span, Problem::RoleMayHaveMoved { node: open.to_string() });
+                Vec::new()
+            }
             other if !self.is_here(*other == NodeRef::ZooKeeper, node.span) => Vec::new(),
             NodeRef::Controllers(ids) => self.known_controllers(ids, node.span),
             _ if self.voters.is_empty() => vec![self.node_id(self.controller)],
@@ -224,10 +229,8 @@ impl Lowering<'_> {
     /// The brokers that are meant, where nothing else will do.
     pub(super) fn brokers_of(&mut self, verb: &str, node: &Spanned<NodeRef>) -> Vec<NodeId> {
         let thing = match &node.value {
-            NodeRef::Brokers(_)
-            | NodeRef::AllBrokers
-            | NodeRef::Leader(_)
-            | NodeRef::Coordinator(_) => return self.nodes(node),
+            NodeRef::Brokers(_) | NodeRef::AllBrokers => return self.nodes(node),
+            role if role.is_role() || role.needs_layout() => return self.nodes(node),
             NodeRef::Racks(names) => return self.rack_brokers(verb, names),
             NodeRef::Producer(_) => Thing::Producer,
             NodeRef::Consumer(_) => Thing::Consumer,
@@ -282,7 +285,8 @@ impl Lowering<'_> {
 
     /// A link that differs from the others for the whole run.
     pub(super) fn link(&mut self, link: &LinkRef, settings: &[Setting]) {
-        if let Some(role) = [&link.from, &link.to].into_iter().find(|end| end.value.is_role()) {
+        let is_role = |end: &&Spanned<NodeRef>| end.value.is_role() || end.value.needs_layout();
+        if let Some(role) = [&link.from, &link.to].into_iter().find(is_role) {
             return self.report(role.span, Problem::RoleNeedsTime);
         }
         let reads = self.read_settings(settings, Levels::LINK);

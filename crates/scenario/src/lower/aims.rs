@@ -31,6 +31,10 @@ impl Lowering<'_> {
                 let (topic, partition) = self.one_partition(partition)?;
                 Some(Role::Leader { topic, partition })
             }
+            NodeRef::Follower(partition) => {
+                let (topic, partition) = self.one_partition(partition)?;
+                Some(Role::Follower { topic, partition })
+            }
             NodeRef::Coordinator(group) => {
                 // A program brings its own groups.
                 if !self.is_live() {

@@ -51,10 +51,9 @@ impl Lowering<'_> {
     /// Brokers are rolled. Any other node goes down, and starts again at once.
     pub(super) fn restart(&mut self, node: &Spanned<NodeRef>, settings: &[Setting]) -> Vec<Doing> {
         use NodeRef::*;
-        if matches!(
-            node.value,
-            Brokers(_) | AllBrokers | Racks(_) | Leader(_) | Coordinator(_) | Program(_) | All
-        ) {
+        if node.value.is_role()
+            || matches!(node.value, Brokers(_) | AllBrokers | Racks(_) | Program(_) | All)
+        {
             return self.roll("restart", node, settings);
         }
         if let Some(setting) = settings.first() {

@@ -83,11 +83,9 @@ impl<'a> Cursor<'a> {
     pub(crate) fn wrong<T>(&mut self, span: Span, wanted: Wanted) -> Parse<T> {
         let found = self.text_of(span);
         let problem = match wanted {
-            Wanted::Node if ["leader", "coordinator"].contains(&&*found) => {
+            Wanted::Node if super::node::ROLE_WORDS.contains(&&*found) => {
                 Problem::RoleOfWhat { found }
             }
-            // A partition has several.
-            Wanted::Node if ["follower", "followers"].contains(&&*found) => Problem::Role { found },
             Wanted::BrokerId | Wanted::BrokerIds if has_large_id(&found) => {
                 Problem::IdTooLarge { found }
             }

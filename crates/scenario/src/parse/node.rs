@@ -2,15 +2,17 @@
 
 use super::cursor::{Cursor, Parse, run};
 use super::next::Next;
-use crate::ast::{Ids, LinkRef, NodeRef};
+use crate::ast::{Ids, LinkRef, NodeRef, Relation};
 use crate::diagnostic::{Thing, Wanted};
 use crate::lex::TokenKind;
 use crate::span::Spanned;
 
 /// What a node can begin with.
-pub(crate) const NODE_WORDS: [&str; 13] = [
+pub(crate) const NODE_WORDS: [&str; 15] = [
     "broker",
     "leader",
+    "follower",
+    "replicas",
     "coordinator",
     "brokers",
     "rack",
@@ -23,6 +25,12 @@ pub(crate) const NODE_WORDS: [&str; 13] = [
     "program",
     "all",
 ];
+
+/// These need `of`.
+pub(crate) const ROLE_WORDS: [&str; 4] = ["leader", "follower", "replicas", "coordinator"];
+
+/// What one broker can begin with.
+const BROKER_WORDS: [&str; 5] = ["broker", "leader", "follower", "coordinator", "the"];
 
 fn is_number(word: &str) -> bool {
     word.starts_with(|c: char| c.is_ascii_digit())
@@ -89,7 +97,10 @@ impl Cursor<'_> {
         let Some(word) = self.peek_word().filter(|word| NODE_WORDS.contains(word)) else {
             return self.want(Wanted::Node);
         };
-        if ["leader", "coordinator"].contains(&word) && self.word_at(1) != Some("of") {
+        if let Some((relation, _)) = Relation::ALL.iter().find(|(it, _)| self.is_relation(*it)) {
+            return self.relative(*relation);
+        }
+        if ROLE_WORDS.contains(&word) && self.word_at(1) != Some("of") {
             let first = self.word(Wanted::Node)?.span;
             self.hope(|| Next::Word("of"));
             return self.wrong(first, Wanted::Node);
@@ -97,7 +108,7 @@ impl Cursor<'_> {
         let first = self.word(Wanted::Node)?.span;
         let node = match word {
             "broker" | "brokers" => self.ids()?.map(NodeRef::Brokers),
-            "leader" | "coordinator" => self.role(word)?,
+            _ if ROLE_WORDS.contains(&word) => self.role(word)?,
             "rack" | "racks" => self.racks()?,
             "producer" => self.name_of(Thing::Producer)?.map(NodeRef::Producer),
             "consumer" => self.name_of(Thing::Consumer)?.map(NodeRef::Consumer),
@@ -115,12 +126,37 @@ impl Cursor<'_> {
         Ok(Spanned::new(node.value, first.to(node.span)))
     }
 
-    /// `of orders/0` after `leader`, or `of group billing` after `coordinator`.
+    /// A rack can be called `of`, so a broker must follow.
+    fn is_relation(&self, relation: Relation) -> bool {
+        let words = relation.word().split(' ');
+        let next = self.word_at(words.clone().count());
+        words.enumerate().all(|(index, word)| self.word_at(index) == Some(word))
+            && next.is_some_and(|word| BROKER_WORDS.contains(&word))
+    }
+
+    fn relative(&mut self, relation: Relation) -> Parse<Spanned<NodeRef>> {
+        let first = self.word(Wanted::Node)?.span;
+        for _ in relation.word().split(' ').skip(1) {
+            self.word(Wanted::Node)?;
+        }
+        let Spanned { value: broker, span } = self.node()?;
+        if !broker.is_role() && !matches!(&broker, NodeRef::Brokers(ids) if ids.is_single()) {
+            return self.wrong(span, Wanted::BrokerId);
+        }
+        Ok(Spanned::new(NodeRef::Relative(relation, Box::new(broker)), first.to(span)))
+    }
+
+    /// `of group billing` after `coordinator`, and `of orders/0` after the other roles.
     fn role(&mut self, word: &str) -> Parse<Spanned<NodeRef>> {
         self.need("of", Wanted::WordOf)?;
-        if word == "leader" {
+        if word != "coordinator" {
             let partition = self.topic_ref(Wanted::Partition)?;
-            return Ok(Spanned::new(NodeRef::Leader(partition.clone()), partition.span));
+            let role = match word {
+                "leader" => NodeRef::Leader,
+                "follower" => NodeRef::Follower,
+                _ => NodeRef::Replicas,
+            };
+            return Ok(Spanned::new(role(partition.clone()), partition.span));
         }
         self.need("group", Wanted::WordGroup)?;
         self.hope(|| Next::Name(Thing::Group));

@@ -40,6 +40,11 @@ impl Layout {
 }
 
 impl Run {
+    /// The broker that has a role now.
+    pub fn holder(&self, role: &Role) -> Option<NodeId> {
+        self.world.holder(&self.layout, role)
+    }
+
     /// Looks up the roles that are due by `time`. Returns whether there were any.
     #[cold]
     pub(super) fn look_up_roles(&mut self, time: Time) -> bool {

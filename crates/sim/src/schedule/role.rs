@@ -17,6 +17,11 @@ pub enum Role {
         topic: u16,
         partition: u16,
     },
+    /// The first replica that is in sync, and isn't the leader.
+    Follower {
+        topic: u16,
+        partition: u16,
+    },
     /// Of the group with this name.
     Coordinator(String),
 }

@@ -11,14 +11,21 @@ impl World {
     pub(crate) fn holder(&self, layout: &Layout, role: &Role) -> Option<NodeId> {
         let schedule = &layout.schedule;
         let (topic, number) = match role {
-            Role::Leader { topic, partition } => (self.topic_meant(layout, *topic)?, *partition),
+            Role::Leader { topic, partition } | Role::Follower { topic, partition } => {
+                (self.topic_meant(layout, *topic)?, *partition)
+            }
             Role::Coordinator(group) => {
                 let partitions = schedule.environment.groups.partitions;
                 (schedule.offsets_topic()?.0, offsets_partition(group, partitions))
             }
         };
         let id = self.partition(layout, topic, number)?;
-        self.metadata().partitions.get(usize::from(id.0))?.as_ref()?.leader
+        let own = self.metadata().partitions.get(usize::from(id.0))?.as_ref()?;
+        let follows = |id: &NodeId| own.leader != Some(*id) && own.isr.contains(id);
+        match role {
+            Role::Follower { .. } => own.replicas.iter().copied().find(follows),
+            _ => own.leader,
+        }
     }
 
     /// The action with `ACTIVE_CONTROLLER` replaced by a node. Remembers the node of each fault,

@@ -1,13 +1,11 @@
-//! The table of before and after, and the grid of a sweep.
+//! The table of before and after.
 
 use crate::engine::{Contrasted, join};
 use crate::i18n::Lang;
 use crate::state::State;
 use crate::text::figures::rough_duration;
-use crate::view::{BeforeAfter, Grid, Pair, Sweep, Swept, Variable, View};
+use crate::view::{BeforeAfter, Pair, View};
 use highwater_explain::contrast::Row;
-use highwater_explain::sweep::Cell;
-use highwater_scenario::vary::{self, Axis};
 
 fn pair(Row { name, cells, trend }: Row) -> Pair {
     Pair { name, cells, is_better: trend.is_ne().then_some(trend.is_lt()) }
@@ -57,45 +55,5 @@ impl State {
             }
             None => View::Nothing,
         }
-    }
-
-    pub(super) fn sweep(&self) -> View {
-        let (lang, sweep) = (self.lang, &self.sweep);
-        let variable = |axis: &Axis| Variable {
-            name: axis.name.clone(),
-            label: axis.label(lang),
-            values: axis.values.clone(),
-        };
-        let cell = |cell: &Cell, all: &[Cell]| Swept {
-            tone: cell.tone().word().to_owned(),
-            words: cell.words(all, lang),
-            sentence: cell.sentence(lang),
-            can_run: matches!(cell, Cell::Ran(_)),
-        };
-        let grid = sweep.swept.as_ref().map(|swept| Grid {
-            variables: swept.variations.axes.iter().map(variable).collect(),
-            cells: swept
-                .cells
-                .borrow()
-                .iter()
-                .map(|own| cell(own, &swept.cells.borrow()))
-                .collect(),
-            runs: swept.variations.runs(),
-            is_running: sweep.is_running(),
-            opened: sweep.opened(&self.text),
-        });
-        let mut offered: Vec<_> = vary::offered(&self.text).iter().map(variable).collect();
-        // The form begins with the first one, so that should make a difference.
-        let deciding = self.done.as_ref().and_then(|done| done.deciding_setting());
-        if let Some(place) = offered.iter().position(|it| Some(&*it.name) == deciding) {
-            let first = offered.remove(place);
-            offered.insert(0, first);
-        }
-        for varied in grid.iter().flat_map(|grid| &grid.variables) {
-            if offered.iter().all(|it| it.name != varied.name) {
-                offered.push(varied.clone());
-            }
-        }
-        View::Sweep(Box::new(Sweep { offered, problem: sweep.problem.clone(), grid }))
     }
 }

@@ -15,6 +15,7 @@ impl State {
             name: self.menu_name(),
             link: if self.embed { self.fragment().into() } else { AttrValue::default() },
             desk: self.desk,
+            is_from_table: self.sweep.opened.is_some(),
             tab: self.tab,
             editing: self.editing,
             is_told: self.tour.is_told,

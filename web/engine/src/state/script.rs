@@ -71,7 +71,6 @@ impl State {
         self.forget_advice();
         self.leave_comparison(Stage::Stale);
         self.forget_losses();
-        self.outdate_sweep();
         self.forget_decision();
         if self.embed {
             // The way to the full page takes the script along, whether or not it can run.
@@ -312,6 +311,7 @@ impl State {
         }
         (self.overlay, self.is_partition_alone) = (None, false);
         (self.settings, self.tour) = (None, Touring::default());
+        self.sweep.opened = None;
         self.forget_draft();
         self.stop_watching();
         self.playing = None;

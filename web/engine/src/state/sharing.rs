@@ -33,6 +33,9 @@ fn encode(text: &str) -> Result<String, LinkError> {
 impl State {
     /// The fragment that leads to the script and the instant shown, by the link last made.
     pub(crate) fn fragment(&self) -> String {
+        if let Some(table) = self.sweep_link() {
+            return table.to_owned();
+        }
         self.link
             .as_ref()
             .map_or_else(String::new, |(_, script)| self.fragment_to(script, self.is_receiving()))
@@ -58,7 +61,7 @@ impl State {
         let charts = self.view_names().into_iter().chain(is_told.then(|| SHARED.to_owned()));
         let view = View { time, selection, why, charts: charts.collect(), ..View::default() };
         let window = window.map(|it| it.to_string()).unwrap_or_default();
-        format!("{script}{view}{window}{}{}", self.before.link, self.sweep_link())
+        format!("{script}{view}{window}{}", self.before.link)
     }
 
     fn shown(&self) -> Arrival {
@@ -166,6 +169,7 @@ impl State {
             }
             let (frame, fragment) = match &lesson {
                 Some(lesson) => (LESSON_FRAME, format!("{lesson}{}", self.lessons.step_in_link())),
+                None if self.sweep_link().is_some() => (SCRIPT_FRAME, self.fragment()),
                 None if matches!(form, Share::Html | Share::Mdx) => {
                     (SCRIPT_FRAME, self.frame_fragment())
                 }
@@ -202,6 +206,7 @@ impl State {
     fn example_page(&self) -> Option<String> {
         let is_plain = self.given_name().is_none()
             && self.before.link.is_empty()
+            && self.sweep_link().is_none()
             && self.lessons.place.is_none();
         let example = engine::preset_of(&self.text).filter(|_| self.has_pages && is_plain)?;
         if example == engine::first_preset() || !title::is_example_as_published(&self.text) {
@@ -241,7 +246,7 @@ impl State {
     /// Says what was copied; where that did not work, shows it to be copied by hand.
     pub(super) fn copied(&mut self, worked: bool) {
         let Some((form, text)) = self.copying.take() else { return };
-        let x = self.texts();
+        let (x, table) = (self.texts(), highwater_words::sweep(self.lang));
         let reach = reach(&self.address);
         if !worked {
             self.overlay = Some(Overlay::Copy(form, text));
@@ -252,6 +257,8 @@ impl State {
         }
         let said = match form {
             Share::Markdown => x.markdown_copied(&self.picture_name(form)),
+            Share::Link if self.sweep_link().is_some() => table.link_copied.to_owned(),
+            _ if self.sweep_link().is_some() => table.copied.to_owned(),
             _ if self.lessons.place.is_some() => join(x.lesson_copied, x.share_lesson),
             _ if self.has_errors() => join(x.lesson_copied, x.share_errors),
             Share::Html | Share::Mdx => x.embed_copied(&instant(self.time)),
@@ -288,9 +295,9 @@ impl State {
             Some((_, script))
                 if linked && self.playing.is_some() && self.watching.until.is_some() =>
             {
-                format!("{script}{}{}", self.before.link, self.sweep_link())
+                format!("{script}{}", self.before.link)
             }
-            _ if linked => self.fragment(),
+            _ if linked || self.sweep_link().is_some() => self.fragment(),
             _ => "#".to_owned(),
         }));
     }

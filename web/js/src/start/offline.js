@@ -10,7 +10,7 @@ function addresses() {
     // The documentation site adds a script of its own.
     ...Array.from(document.querySelectorAll("script[src]:not([src*='/'])"), ({ src }) => src),
     ENGINE,
-    ...["images.js", "images_bg.wasm"].map(versioned),
+    ...["images.js", "images_bg.wasm", "sweeping.js", "sweeps.js", "sweeps_bg.wasm"].map(versioned),
     ...["worker.js", "engine.js", "editor.js", "markdown.js", "markdown_bg.wasm", ...texts.map((name) => `${name}.txt`)].map(versioned),
   ];
   return all.map((address) => new URL(address, location.href).href);

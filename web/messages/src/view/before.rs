@@ -1,4 +1,4 @@
-//! Runs side by side: one with an earlier one, and all values of a setting.
+//! A run beside an earlier one.
 
 use highwater_protocol::Time;
 use serde::{Deserialize, Serialize};
@@ -23,41 +23,4 @@ pub struct Pair {
     pub cells: [String; 2],
     /// `None` if they are the same.
     pub is_better: Option<bool>,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Sweep {
-    pub offered: Vec<Variable>,
-    /// Why the last one didn't begin.
-    pub problem: Option<String>,
-    pub grid: Option<Grid>,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Variable {
-    /// As for `highwater sweep`.
-    pub name: String,
-    pub label: String,
-    pub values: Vec<String>,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Grid {
-    /// That of the columns, and perhaps that of the rows.
-    pub variables: Vec<Variable>,
-    /// Row by row, as far as they are known.
-    pub cells: Vec<Swept>,
-    pub runs: usize,
-    pub is_running: bool,
-    /// The cell whose run is shown.
-    pub opened: Option<usize>,
-}
-
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub struct Swept {
-    /// `good`, `fair`, `bad` or `neutral`.
-    pub tone: String,
-    pub words: String,
-    pub sentence: String,
-    pub can_run: bool,
 }

@@ -46,6 +46,8 @@ pub struct Page {
     /// In a frame: the end of the address of the full page that shows the same.
     pub link: AttrValue,
     pub desk: Desk,
+    /// Whether the script came from a cell of the table.
+    pub is_from_table: bool,
     pub tab: Tab,
     /// Whether a narrow screen shows the script in place of the run.
     pub editing: bool,

@@ -47,7 +47,7 @@ pub(crate) fn value_menu(script: &Script, place: u32, lang: Lang) -> Option<Valu
         is_now: false,
         msg,
     };
-    let sweep = value.sweep(script, &choices).map(Msg::TryAll);
+    let sweep = value.sweep(script, &choices).map(|asked| Msg::Sweep(vec![asked]));
     let sweep = sweep.map(|msg| entry("try-all", highwater_words::sweep(lang).title, msg));
     let word = match (key, &value.owner) {
         ("for" | "until" | "every" | "broker", _) => "at",

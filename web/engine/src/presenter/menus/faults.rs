@@ -45,7 +45,8 @@ impl Menus<'_> {
                 rows.extend(is_link.then(|| self.heal_all()));
             }
             if !self.state.embed {
-                rows.push(button("Lengths", x.menu_all_lengths, "", Msg::SweepLengths(line)));
+                let lengths = Msg::Sweep(vec![format!("for@{line}")]);
+                rows.push(button("Lengths", x.menu_all_lengths, "", lengths));
             }
         }
         if matches!(fault.action, Action::Restart { .. }) {
@@ -150,6 +151,9 @@ fn others(action: &Action) -> Vec<ProcessVerb> {
         | NodeRef::AllBrokers
         | NodeRef::Racks(_)
         | NodeRef::Leader(_)
+        | NodeRef::Follower(_)
+        | NodeRef::Replicas(_)
+        | NodeRef::Relative(..)
         | NodeRef::Coordinator(_) => &[Crash, PowerLoss, Stop, Pause],
         NodeRef::Controller | NodeRef::Controllers(_) | NodeRef::ZooKeeper => &[Crash, Pause],
         NodeRef::Producer(_) | NodeRef::Consumer(_) => &[Crash, Pause],

@@ -227,9 +227,9 @@ fn no_sequence_of_controls_writes_an_invalid_script() {
             let before = reader.0.text.clone();
             reader.0.note = None;
             // Only the last steps may make the run long.
-            let skipped = [Work::Examine, Work::Sweep, Work::LookAhead];
+            let skipped = [Work::Examine, Work::LookAhead];
             for msg in [msg.clone(), Msg::LetGo(true)] {
-                reader.send_without(msg, &skipped[..if step < 15 { 3 } else { 2 }]);
+                reader.send_without(msg, &skipped[..if step < 15 { 2 } else { 1 }]);
             }
             let after = Script::read(&reader.0.text);
             assert!(after.runs(), "seed {seed}: {msg:?}\n{before}\n{:?}", after.problems(Lang::En));
