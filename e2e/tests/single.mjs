@@ -100,7 +100,7 @@ test("the page saves the same file as the tool, without passwords, or says why i
 test("the tool writes only what a figure needs, and the figure links to no playground", withFolder(async ({ page, at }) => {
   assert.equal((await highwater(["site", at(""), "--only", "figures"])).status, 0);
   const names = readdirSync(at("")).filter((name) => name !== "NOTICES.txt");
-  assert.deepEqual(names.sort(), [".highwater-site", "high-water.js", "highwater_figure.js", "highwater_figure_bg.wasm", "highwater_figure_sandbox.js", "highwater_figure_zh-Hans.js", "highwater_figure_zh-Hant.js"]);
+  assert.deepEqual(names.sort(), [".highwater-site", "high-water.js", "highwater_figure.js", "highwater_figure_bg.wasm", "highwater_figure_sandbox.js", "highwater_figure_sweep.js", "highwater_figure_zh-Hans.js", "highwater_figure_zh-Hant.js"]);
   const head = '<!doctype html><link rel="icon" href="data:,"><script type="module" src="high-water.js"></script>';
   writeFileSync(at("index.html"), `${head}<pre class="language-hw">topic orders\nproducer web\nrun 2s</pre>`);
   const site = await serve(at(""));

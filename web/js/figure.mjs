@@ -1,5 +1,5 @@
 // Builds what a page needs for <high-water>: its script, a module with only the calls that it makes, its languages,
-// and the script of sandboxes.
+// and the scripts of sandboxes and tables.
 // A release of the page has these files, and so has the package for JavaScript:
 //   node web/js/figure.mjs FOLDER PROFILE
 import { build } from "esbuild";
@@ -53,7 +53,7 @@ export async function addFigure(folder, profile, { module, texts }) {
   await bind(module("highwater_wasm"), folder, NAME);
   await optimise(join(folder, `${NAME}_bg.wasm`), profile);
   addFigureTexts(join(folder, `${NAME}_`), texts);
-  await bundle("sandbox.js", join(folder, `${NAME}_sandbox.js`), []);
+  for (const name of ["sandbox.js", "sweep.js"]) await bundle(name, join(folder, `${NAME}_${name}`), []);
   await bundle("high-water.js", join(folder, "high-water.js"), [addVersion(folder)]);
 }
 

@@ -47,11 +47,12 @@ enum Part {
 
 const FIGURE_SCRIPT: &str = "high-water.js";
 /// What a figure needs. Only a release has the notices.
-const FIGURE: [&str; 7] = [
+const FIGURE: [&str; 8] = [
     FIGURE_SCRIPT,
     "highwater_figure.js",
     "highwater_figure_bg.wasm",
     "highwater_figure_sandbox.js",
+    "highwater_figure_sweep.js",
     "highwater_figure_zh-Hans.js",
     "highwater_figure_zh-Hant.js",
     "NOTICES.txt",

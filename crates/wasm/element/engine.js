@@ -33,10 +33,20 @@ const fetchModule = () =>
   // @ts-expect-error The build writes this file.
   import("./highwater_figure.js");
 
-/** Only pages with a sandbox load its script. web/js/figure.mjs builds that from sandbox.js. */
-export const sandboxModule = () =>
+/** The figures that have a script of their own, by their attribute. web/js/figure.mjs builds those scripts. */
+const KINDS = {
   // @ts-expect-error The build writes this file.
-  import("./highwater_figure_sandbox.js").catch((error) => {
+  sandbox: async () => (await import("./highwater_figure_sandbox.js")).Sandbox,
+  // @ts-expect-error And this one.
+  sweep: async () => (await import("./highwater_figure_sweep.js")).Sweep,
+};
+
+/**
+ * Loads the class of such a figure.
+ * @param {keyof KINDS} kind
+ */
+export const classOf = (kind) =>
+  KINDS[kind]().catch((error) => {
     troubles.set(error, "download");
     warnOnce(`${HELP.download}: ${error}`);
     throw error;

@@ -4,21 +4,22 @@
 // There is no inline style or script, so it works with a strict content security policy.
 
 import { earlierBlock, instantIn, isPanel, PARTS, split } from "./attributes.js";
-import { CLOCK_STYLE, dragClock, showClock } from "./clock.js";
-import { Control, CONTROL_STYLE } from "./control.js";
-import { engine, sandboxModule } from "./engine.js";
+import { dragClock, showClock } from "./clock.js";
+import { Control } from "./control.js";
+import { classOf, engine } from "./engine.js";
 import { keepGestures } from "./gestures.js";
-import { hideScripts, HOST_STYLE } from "./host-style.js";
+import { hideScripts } from "./host-style.js";
 import { illustratePage } from "./illustrate.js";
 import { Intro } from "./intro.js";
 import { loadLanguage } from "./languages.js";
 import { blockOf, make, scriptIn } from "./markup.js";
-import { Notice, NOTICE_STYLE } from "./notice.js";
-import { enrol, PRINT_STYLE, watchPrinting, withdraw } from "./printing.js";
-import { Panes, PANES_STYLE } from "./side-by-side.js";
+import { Notice } from "./notice.js";
+import { enrol, watchPrinting, withdraw } from "./printing.js";
+import { looks, SHAPE } from "./shape.js";
+import { Panes } from "./side-by-side.js";
 import { fill, heightOf, isVisible, labels, looksInLink, playground, prefersStill, themeOf } from "./surroundings.js";
-import { share, TIMELINE_STYLE } from "./timeline.js";
-import { Tour, TOUR_STYLE } from "./tour.js";
+import { share } from "./timeline.js";
+import { Tour } from "./tour.js";
 
 /** Real time to play a whole run, and between two of its pictures. */
 const PLAYED_MS = 15_000;
@@ -27,49 +28,6 @@ const SHOWN = "stage controls timeline";
 /** With one of these attributes, a figure has a bar above it and plays in real time. */
 const CONTROLS = ["button", "slider", "side-by-side"];
 const SIGNS = { play: "M4 2l10 6-10 6z", pause: "M3 2h4v12H3zM9 2h4v12H9z" };
-
-const looks = new CSSStyleSheet();
-looks.replaceSync(`
-:host{display:block;contain:layout style;margin:1em 0;transition:color 1ms}
-:host([hidden]),[hidden]{display:none!important}
-.live::slotted(:not(pre)){display:none!important}
-#all{container-type:inline-size;contain-intrinsic-width:260px;display:grid;grid-template-columns:100%;--c-accent:light-dark(#0b63b6,#6db3f2);--c-panel:Canvas}
-@supports not (color:light-dark(red,red)){#all{--c-accent:LinkText}}
-slot{display:block}
-slot:not(.live)~#hw:has(#bar){order:-1}
-:host #hw{font:inherit;font-size:14px;line-height:20px;--hw-ink:currentColor}
-:host([theme]) #hw{--hw-ink:initial;color:var(--c-ink);background:var(--c-panel);padding:.8em}
-#top{display:flex;align-items:center;justify-content:end;gap:0 8px;margin-bottom:8px}
-p{flex:1;margin:0;white-space:pre-line}
-#top:has(#bar~#verdict:not([hidden])){flex-wrap:wrap}
-#bar~#verdict{order:1;flex:100%}
-p b{font-size:20px;line-height:26px}
-.bad b{color:var(--c-bad)}.fair b{color:var(--c-warn)}.good b{color:var(--c-ok)}
-button{padding:0;border:0;border-radius:8px;background:none;color:inherit;font:inherit;cursor:pointer}
-svg{display:block;max-width:calc(100% + 1px)}
-svg .bg{fill:none!important}
-table{margin:0 0 .8em;font-size:13px}
-caption,th,td{padding:0 1em 0 0;text-align:left}
-#stage:has(svg){margin-bottom:.5em}
-#stage .f-ground{fill:none}
-#timed,#chart{position:relative}
-#controls{display:flex;align-items:center;gap:4px}
-#controls span{min-width:4em}
-.waits::slotted(:not(pre)){cursor:pointer}
-::slotted(img){max-width:100%}
-#start{justify-self:start;min-height:44px;margin-top:.5em;padding:0 1em;border:1px solid}
-#controls button{width:44px;height:32px;background:currentColor}
-button svg{width:16px;margin:auto;fill:var(--c-panel)}
-input{flex:1;margin:0;accent-color:var(--c-accent)}
-#controls:has(+:not([hidden])) input{position:absolute;bottom:0;width:100%;height:28px;opacity:0;pointer-events:none}
-a{align-self:start;min-width:24px;line-height:26px;color:var(--c-accent);text-align:right;text-decoration:none}
-#bar~a{line-height:40px}
-@container (width<480px){a span{display:none}p b{font-size:17px;line-height:22px}#controls button{width:32px}}${CLOCK_STYLE}${CONTROL_STYLE}${PANES_STYLE}${TIMELINE_STYLE}
-${HOST_STYLE}${NOTICE_STYLE}${TOUR_STYLE}${PRINT_STYLE}`);
-
-const SHAPE = `<div id="all"><slot></slot><div id="hw" hidden><div id="top"><p id="verdict" role="status" hidden></p><a target="_blank" rel="noopener" hidden><span></span> ↗︎</a></div><table id="compared" data-testid="before-after" hidden></table><div id="stage"></div>
-<div id="timed"><div id="controls" hidden><button><svg viewBox="0 0 16 16"><path/></svg></button><span></span><input type="range"></div>
-<div id="chart" hidden><div></div><i></i><b></b></div></div></div><div id="ruler"></div></div>`;
 
 const STYLE = /<style>(.*)<\/style>/s;
 /** A picture without its styles and its id: the figure has both. */
@@ -111,7 +69,8 @@ class HighWater extends HTMLElement {
   #notice;
   #leg;
   #intro = new Intro(this, () => this.#playIntro());
-  #sandbox;
+  /** The sandbox or the table, if the figure is one. It draws by itself. */
+  #special;
   #tour = new Tour({ seek: (time) => this.seek(time), pause: () => this.pause(), playTo: (leg) => this.#playTo(leg) });
 
   constructor() {
@@ -158,8 +117,7 @@ class HighWater extends HTMLElement {
     this.#run = this.#earlier = this.#script = this.#begun = undefined;
     this.#tour.connect();
     this.#intro.cancel();
-    this.#sandbox?.close();
-    this.#sandbox = undefined;
+    this.#closeSpecial();
     this.#panes?.box.remove();
     this.#panes = undefined;
   }
@@ -174,7 +132,9 @@ class HighWater extends HTMLElement {
       this.#engine = await engine();
       time ??= this.#start();
       if (!/^\s*[^#\s]/m.test(script)) throw Object.assign(new Error(this.#engine.words(this.#language).empty), { diagnostics: [] });
-      if (this.hasAttribute("sandbox")) return await this.#openSandbox(script);
+      const kind = ["sandbox", "sweep"].find((name) => this.hasAttribute(name));
+      if (kind) return await this.#openSpecial(kind, script);
+      this.#closeSpecial();
       const runs = [script, this.#before].map((text) => (text === undefined ? text : new this.#engine.Simulation(text)));
       for (const run of runs) while (run?.figurePrepare()) await new Promise((resolve) => setTimeout(resolve));
       // Meanwhile it may have got another script, or have been removed from the page.
@@ -220,7 +180,7 @@ class HighWater extends HTMLElement {
 
   play() {
     if (this.#button) return void this.#begin().then(() => this.#run && this.play());
-    if (this.#sandbox) return this.#sandbox.play();
+    if (this.#special) return this.#special.play();
     if (this.#rests || this.#time >= this.#end) this.#time = instantIn(this, "from", this.#engine) ?? (this.#control?.isLeadIn ? this.#start() : 0);
     this.#playTo();
   }
@@ -232,20 +192,26 @@ class HighWater extends HTMLElement {
     this.#playTo({ goal, rests: this.#rests });
   }
 
-  async #openSandbox(script) {
-    const { Sandbox } = await sandboxModule();
+  async #openSpecial(kind, script) {
+    const Special = await classOf(kind);
     if (script !== this.#script) return;
-    this.#sandbox?.close();
-    this.#sandbox = undefined;
+    this.#closeSpecial();
     const paint = (charts, cluster) => {
       this.#paintCharts(charts, cluster);
       fill(this.#part("#stage"), bare(cluster));
     };
-    this.#sandbox = new Sandbox({ figure: this, engine: this.#engine, script, time: instantIn(this, "at", this.#engine) ?? 0, paint, isVisible, prefersStill, playground, looksInLink: () => looksInLink(this.#language, themeOf(this)) });
+    const special = new Special({ figure: this, engine: this.#engine, script, time: instantIn(this, "at", this.#engine) ?? 0, paint, isVisible, prefersStill, playground, looksInLink: () => looksInLink(this.#language, themeOf(this)) });
+    this.#special = special;
     this.#clearNotice();
     this.#dismiss();
     this.#part("slot").className = "live";
-    this.#tell("ready");
+    if (kind === "sweep") await special.play();
+    if (special === this.#special) this.#tell("ready");
+  }
+
+  #closeSpecial() {
+    this.#special?.close();
+    this.#special = undefined;
   }
 
   #playTo(leg) {
@@ -271,7 +237,7 @@ class HighWater extends HTMLElement {
   }
 
   pause() {
-    this.#sandbox?.pause();
+    this.#special?.pause();
     this.#playing = this.#playsWhenSeen = false;
     this.#move();
   }
@@ -366,7 +332,7 @@ class HighWater extends HTMLElement {
     this.#part("slot").classList.toggle("expects", isExpected && !this.matches("[show],[parts],[side-by-side]"));
     if (this.#css) this.#clearNotice();
     else this.#notice.expect(label === 1);
-    if (!this.#waits || this.#run || this.#sandbox) return this.#dismiss();
+    if (!this.#waits || this.#run || this.#special) return this.#dismiss();
     this.#button ??= Object.assign(make("button", ""), { id: "start", onclick: () => this.#watch() });
     this.#button.textContent = `${label === 1 ? "" : "▶\ufe0e "}${labels(this.#language)[label]}`;
     this.#button.ariaLive = "polite";
@@ -468,11 +434,12 @@ class HighWater extends HTMLElement {
       // Nothing of an earlier run is shown, also after a change of width.
       this.#run?.free();
       this.#run = undefined;
+      this.#closeSpecial();
       this.#tour.connect();
       for (const part of [...PARTS, "chart", "compared"]) this.#part(`#${part}`).hidden = part !== "verdict";
       for (const part of [this.#control?.bar, this.#panes?.box]) part?.remove();
       this.#control = this.#panes = undefined;
-      const told = error.diagnostics.length && this.#engine.figureProblems(this.#script, this.#language);
+      const told = error.diagnostics.length && this.#engine.figureProblems(error.design ?? this.#script, this.#language);
       this.#part("#verdict").textContent = (told || error.message).replaceAll("`", "");
       this.#part("#hw").hidden = false;
       this.#part("a").hidden = true;

@@ -71,7 +71,7 @@ export function beside(element, side = "nextElementSibling") {
  */
 export function blockOf(figure) {
   const [before, next] = [beside(outer(figure), "previousElementSibling"), beside(outer(figure))];
-  const own = figure.querySelector("pre") ?? (outer(figure).matches("p") && next?.matches("pre:not(:has(code))") ? next : null);
+  const own = figure.querySelector("pre:not([data-failure])") ?? (outer(figure).matches("p") && next?.matches("pre:not(:has(code))") ? next : null);
   const isProse = before?.matches("p,h1,h2,h3,h4,h5,h6,ul,ol");
   return own ?? blocks.get(figure) ?? (isProse ? null : before);
 }

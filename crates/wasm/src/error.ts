@@ -8,4 +8,6 @@ export interface HighwaterError extends Error {
   code: "script" | "option" | "link" | "not_reached";
   /** Only with `script`: all its errors and warnings. */
   diagnostics?: Diagnostic[];
+  /** Only with `script`, from `sweep`: the script that has the errors. */
+  design?: string;
 }

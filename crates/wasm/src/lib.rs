@@ -29,6 +29,7 @@ mod searching;
 #[cfg(feature = "tools")]
 pub mod setup;
 mod simulation;
+mod sweeping;
 
 pub use languages::load_languages;
 pub use simulation::Simulation;
@@ -43,6 +44,7 @@ pub use {
     lesson::Lesson,
     searching::{Deciding, Preventing, Searching},
     setup::{drill_files, import_files},
+    sweeping::sweep,
 };
 
 use highwater_protocol::Time;

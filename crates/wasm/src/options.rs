@@ -71,6 +71,21 @@ pub struct AdviseOptions {
     pub lang: Option<String>,
 }
 
+/// Options of `sweep`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct SweepOptions {
+    /// One or two things to vary, as for `highwater sweep`: `["failure", "acks=1,all"]`.
+    pub(crate) vary: Vec<String>,
+    /// The scripts of further designs.
+    pub(crate) with: Vec<String>,
+    /// The actions of further failures.
+    pub(crate) failures: Vec<String>,
+    /// BCP 47: `en`, `zh-Hans`, `zh-Hant`.
+    pub(crate) lang: Option<String>,
+}
+
 /// Options of `compare` and of `Simulation.readings`.
 #[derive(Default, Deserialize)]
 #[serde(default)]

@@ -11,11 +11,12 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 /// Why a call failed. `error.ts` describes it as `HighwaterError`.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Refusal {
     code: &'static str,
     message: String,
     diagnostics: Option<Vec<DiagnosticReport>>,
+    design: Option<String>,
 }
 
 impl Refusal {
@@ -27,12 +28,18 @@ impl Refusal {
             code: "script",
             message: first.map_or_else(String::new, ToString::to_string),
             diagnostics: Some(reports.collect()),
+            design: None,
         }
+    }
+
+    /// One of a table's scripts has errors.
+    pub(crate) fn design(diagnostics: &[Diagnostic], text: &str, lang: Lang) -> Refusal {
+        Refusal { design: Some(text.to_owned()), ..Refusal::script(diagnostics, text, lang) }
     }
 
     /// An argument or an option is invalid.
     pub(crate) fn option(message: impl Into<String>) -> Refusal {
-        Refusal { code: "option", message: message.into(), diagnostics: None }
+        Refusal { code: "option", message: message.into(), ..Refusal::default() }
     }
 
     /// The run has not come to an instant or a fact.
@@ -45,7 +52,7 @@ impl Refusal {
     }
 
     fn too_early(message: String) -> Refusal {
-        Refusal { code: "not_reached", message, diagnostics: None }
+        Refusal { code: "not_reached", message, ..Refusal::default() }
     }
 
     /// The `run` or `search` is asked too early for something that needs its end.
@@ -63,7 +70,7 @@ impl Refusal {
 
 impl From<link::LinkError> for Refusal {
     fn from(error: link::LinkError) -> Refusal {
-        Refusal { code: "link", message: error.to_string(), diagnostics: None }
+        Refusal { code: "link", message: error.to_string(), ..Refusal::default() }
     }
 }
 
@@ -74,6 +81,9 @@ impl From<Refusal> for JsValue {
         set(&error, "code", &refusal.code);
         if let Some(diagnostics) = &refusal.diagnostics {
             set(&error, "diagnostics", diagnostics);
+        }
+        if let Some(design) = &refusal.design {
+            set(&error, "design", design);
         }
         error
     }

@@ -1596,6 +1596,27 @@ export interface StoryStep {
   text: string;
 }
 
+/** What `highwater sweep --json` prints. */
+export interface Sweep {
+  /** Number of the format. */
+  format: number;
+  /** The names that were varied. With several designs, the last one is `design`. */
+  varied: string[];
+  /** One for each combination of values. The first name's value changes fastest. */
+  runs: SweepRun[];
+}
+
+export interface SweepRun {
+  /** The value of each name. */
+  values: string[];
+  /** `null` if the script can't run with these values, or the failure doesn't apply. */
+  result: RunResult | null;
+  /** Why there is no result, or `null`. */
+  error: string | null;
+  /** Only with `failure`: how the result was found. It is that of the worst run. */
+  tried?: Tried;
+}
+
 /** A piece of a script that is not space. */
 export interface Token {
   /** Offset where it begins. */
@@ -1654,6 +1675,21 @@ export interface Trial {
   script: string;
   /** The part of a link after `#` that opens it. */
   link: string | null;
+}
+
+export interface Tried {
+  /** How many runs were tried. */
+  runs: number;
+  /** The script of the worst run. */
+  script: string;
+  /** For how long that run's writes were acknowledged with a single copy. */
+  single_copy_us: number;
+  /** How many limits the design has. */
+  limits: number;
+  /** The limits that didn't hold in some run. */
+  failed_limits: string[];
+  /** What other runs had and the worst one lacks, or had much more of, in words. */
+  other_runs: string[];
 }
 
 /** A failure that is not over when the run ends. */
@@ -1872,6 +1908,18 @@ export interface SvgOptions {
   view?: View;
   /** In CSS pixels; by default 960. */
   width?: number;
+}
+
+/** Options of `sweep`. */
+export interface SweepOptions {
+  /** The actions of further failures. */
+  failures?: string[];
+  /** BCP 47: `en`, `zh-Hans`, `zh-Hant`. */
+  lang?: string;
+  /** One or two things to vary, as for `highwater sweep`: `["failure", "acks=1,all"]`. */
+  vary?: string[];
+  /** The scripts of further designs. */
+  with?: string[];
 }
 
 /** The colours of a picture: `auto` follows the reader's system. */

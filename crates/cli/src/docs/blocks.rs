@@ -325,8 +325,8 @@ fn element<'a>(lines: &'a [&'a str], at: usize) -> Option<Block<'a>> {
     }
     let mut inside =
         (at..lines.len()).take_while(|it| *it == at || !lines[it - 1].contains("</high-water>"));
-    let first =
-        inside.find(|line| lines[*line].contains("<pre") || fence_of(lines[*line]).len() >= 3)?;
+    let has_script = |line: &str| line.contains("<pre") && !line.contains("data-failure");
+    let first = inside.find(|it| has_script(lines[*it]) || fence_of(lines[*it]).len() >= 3)?;
     let last = (first..lines.len()).find(|line| lines[*line].contains("</pre>"))? + 1;
     let block =
         Block { head: ELEMENT.to_owned(), opens: at, first, last, end: last, address: None, lines };

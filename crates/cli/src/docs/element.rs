@@ -8,7 +8,7 @@ use highwater_scenario::{Lang, nearest};
 use highwater_words::texts;
 
 const OWN: &str = "at autoplay before button from label lang loading partition parts playground \
-                   sandbox show side-by-side slider speed still theme";
+                   sandbox show side-by-side slider speed still sweep theme";
 /// HTML's global attributes, which every element can have.
 const HTML: &str = "accesskey anchor autocapitalize autocorrect autofocus class contenteditable \
                     dir draggable elementtiming enterkeyhint exportparts headingoffset \

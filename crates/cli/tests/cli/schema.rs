@@ -14,7 +14,7 @@ use highwater_report::{
 use highwater_wasm::options::{
     AdviseOptions, AdvisingProgress, DecidingProgress, DecodedLink, FactsOptions, LinkOptions,
     Moment, PartitionOptions, PreventOptions, ProgressReport, Reading, Remedy, SearchOptions,
-    SearchProgress, SearchResult, SeriesOptions, SvgOptions, WhyOptions, Words,
+    SearchProgress, SearchResult, SeriesOptions, SvgOptions, SweepOptions, WhyOptions, Words,
 };
 use highwater_wasm::options::{DrillOptions, ImportOptions, Imported, InputFile};
 use highwater_wasm::{Completion, Hover, Lesson, Token};
@@ -124,6 +124,7 @@ fn typescript_types_are_those_of_the_structs() {
     generator.subschema_for::<ComparisonReport>();
     generator.subschema_for::<DrillReport>();
     generator.subschema_for::<DiffReport>();
+    generator.subschema_for::<SweepReport>();
     generator.subschema_for::<Imported>();
     generator.subschema_for::<DiagnosticReport>();
     generator.subschema_for::<PresetReport>();
@@ -156,6 +157,7 @@ fn typescript_types_are_those_of_the_structs() {
     options.subschema_for::<SearchOptions>();
     options.subschema_for::<SeriesOptions>();
     options.subschema_for::<SvgOptions>();
+    options.subschema_for::<SweepOptions>();
     options.subschema_for::<WhyOptions>();
     let (results, mut options) = (generator.take_definitions(true), options.take_definitions(true));
     // A baseline has parts of a report.
