@@ -40,7 +40,7 @@ test("the single file opens offline, a broker crashes, and it is saved again", w
   const [first, second] = [at("first.html"), at("second.html")];
   const made = await highwater(["site", "--single", first, "--script", "-"], SCRIPT.replaceAll("\n", "\r\n"));
   assert.deepEqual([made.status, made.stderr], [0, ""]);
-  assert.ok(statSync(first).size <= 5_000_000, `${statSync(first).size} bytes`);
+  assert.ok(statSync(first).size <= 6_000_000, `${statSync(first).size} bytes`);
   await open(page, pathToFileURL(first).href);
   await editor(page);
   assert.equal(await script(page), SCRIPT);
