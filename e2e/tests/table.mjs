@@ -70,6 +70,10 @@ test("the table works by keyboard, and the browser leads back to it", async ({ p
   assert.deepEqual(await cells(page, 2), before);
   await page.keyboard.press("Escape");
   await page.waitForSelector("#cluster:focus");
+  await page.waitForURL((address) => !address.hash.includes("&d="));
+  await page.reload();
+  await page.goBack();
+  assert.deepEqual(await cells(page, 2), before);
 });
 
 test("an edit changes its column, a failure adds a row, and undo takes each back", async ({ page, url }) => {

@@ -79,6 +79,8 @@ impl Session {
             Ask::Edit(part) => self.edit(part),
             Ask::Write(part, text) => self.write(part, normalize(&text)),
             Ask::Take(part, fragment) => match link::decode(&fragment) {
+                // Its design was still empty when the editor closed.
+                Ok(link) if self.text(part).is_none() => self.sweep.designs.push(link.text),
                 Ok(link) => self.write(part, link.text),
                 Err(error) => self.problem = Some(error.message(lang)),
             },

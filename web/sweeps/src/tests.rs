@@ -113,6 +113,8 @@ fn a_design_that_stays_empty_goes_and_a_pasted_link_is_its_script() {
         .add("Paste")
         .ask(Ask::Write(Part::Design(1), "https://example.org/#p:topic%20x".into()));
     assert_eq!(session.sheet().editor.unwrap().text, "topic x");
+    session.add("Paste").ask(Ask::Edit(None)).ask(Ask::Take(Part::Design(2), "#p:topic y".into()));
+    assert_eq!(session.names(), ["A", "B", "C"]);
 }
 
 #[test]

@@ -230,22 +230,23 @@ impl State {
         if !is_another || !has_address {
             return self.load_preset(id);
         }
-        self.remember();
-        self.effects.push(Effect::NextEntry);
+        self.begin_entry();
         self.load_preset(id);
         // Between two entries with the same address, the browser would go back without a word.
         self.remember();
     }
 
     pub(super) fn show_desk(&mut self, desk: Desk) {
+        if self.sweep_link().is_some() && desk != Desk::Sweep {
+            self.begin_entry();
+        }
         self.pause();
         (self.desk, self.overlay, self.note) = (desk, None, None);
     }
 
     /// Opens a script that was made of the reader's files. The browser leads back to this one.
     pub(super) fn play_brought(&mut self, fragment: &str) {
-        self.remember();
-        self.effects.push(Effect::NextEntry);
+        self.begin_entry();
         self.load_fragment(fragment);
         self.remember();
         self.desk = Desk::Replay;

@@ -15,11 +15,15 @@ pub struct Sweep {
 }
 
 impl State {
+    /// The browser leads back to what is shown now. A table's address is its only copy.
+    pub(super) fn begin_entry(&mut self) {
+        self.remember();
+        self.effects.push(Effect::NextEntry);
+    }
+
     pub(super) fn open_sweep(&mut self, asked: Vec<String>, link: &str) {
         if link.is_empty() {
-            // The browser leads back to the script.
-            self.remember();
-            self.effects.push(Effect::NextEntry);
+            self.begin_entry();
         }
         let opening = Opening {
             number: self.sweep.opening.number + 1,
@@ -52,22 +56,20 @@ impl State {
     pub(super) fn open_swept(&mut self, fragment: &str, is_alone: bool) {
         if is_alone {
             self.play_brought(fragment);
+            self.desk = Desk::Script;
         } else if let Ok(link::Link { text, .. }) = link::decode(fragment) {
-            self.remember();
-            self.effects.push(Effect::NextEntry);
+            self.show_desk(Desk::Script);
             if text != *self.text {
                 self.keep_as_earlier();
                 self.change_to(&text);
             }
         }
-        self.show_desk(Desk::Script);
         self.sweep.opened = Some(is_alone);
     }
 
     /// The script that the table was opened with returns too, and waits behind the table.
     pub(super) fn return_to_sweep(&mut self) {
-        self.remember();
-        self.effects.push(Effect::NextEntry);
+        self.begin_entry();
         if self.sweep.opened == Some(true) {
             self.arrival = Some(Arrival::default());
             self.open_link(self.sweep.opening.script.clone());
