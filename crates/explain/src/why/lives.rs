@@ -238,8 +238,9 @@ impl Why<'_> {
         };
         // A later election is a stage of all the records.
         let election = records.loss.as_ref().and_then(|loss| loss.election);
-        let successor =
-            election.filter(|won| won.time < records.produced.1).and(change.after.leader);
+        // The controller can elect a broker and fence it in the same instant.
+        let last = self.registration(id, since).and_then(|state| state.leader);
+        let successor = election.filter(|won| won.time < records.produced.1).and(last);
         let lacked = successor.map(|node| Stage::new(Lacked, node, (since, since)).of(before));
         let earlier = Stage { when: (written.0, since), ..first.of(before) };
         [earlier].into_iter().chain(lacked).chain([later]).collect()

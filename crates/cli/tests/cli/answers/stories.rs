@@ -355,3 +355,17 @@ fn a_deposed_leader_has_a_row_for_what_it_accepted() {
         run 32s";
     ask("why", script).says(&["s  Broker 2, no longer the leader, accepted"]);
 }
+
+#[test]
+fn a_broker_that_is_elected_and_fenced_at_once_is_not_called_the_leader() {
+    let script = &with_minimum(
+        "broker 1 broker.rack=a
+        controllers 101..103
+        controller 101 broker.rack=a
+        producer p acks=1 rate=5/s rack=a
+        seed 2
+        at 10.7s cut rack a <-> all for 30s",
+    );
+    ask("run", script).says(&["broker 2 elected leader", "broker 3 elected leader"]);
+    ask("why --all", script).says(&["Broker 3 became leader without"]);
+}
