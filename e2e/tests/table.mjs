@@ -76,6 +76,20 @@ test("the table works by keyboard, and the browser leads back to it", async ({ p
   assert.deepEqual(await cells(page, 2), before);
 });
 
+test("after a run was watched, the address has the table again", async ({ page, url }) => {
+  await open(page, url);
+  await use(page, ui.againstFailures).click();
+  await use(page, ui.newDesign("Two replicas")).click();
+  const before = await cells(page, 2);
+  await use(page, `${ui.sweepCell} >> nth=${HANG * 2}`).click();
+  await use(page, ui.sweepWatch).click();
+  await page.waitForURL((address) => !address.hash.includes("&d="));
+  await use(page, ui.backToTable).click();
+  await page.waitForURL(/&d=/);
+  await page.reload();
+  assert.deepEqual(await cells(page, 2), before);
+});
+
 test("an edit changes its column, a failure adds a row, and undo takes each back", async ({ page, url }) => {
   const before = await twoDesigns(page, url);
   await use(page, ui.editPart("B")).click();

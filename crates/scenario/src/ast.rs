@@ -126,7 +126,7 @@ pub struct Ids {
 }
 
 impl Ids {
-    /// Ascending ids, as few runs as possible.
+    /// In this order, as few runs as possible.
     pub fn of(ids: impl IntoIterator<Item = u16>) -> Ids {
         let mut runs: Vec<(u16, u16)> = Vec::new();
         for id in ids {
@@ -171,6 +171,8 @@ pub enum NodeRef {
     Leader(Spanned<TopicRef>),
     /// `follower of orders/0`.
     Follower(Spanned<TopicRef>),
+    /// `followers of orders/0`.
+    Followers(Spanned<TopicRef>),
     /// `replicas of orders/0`.
     Replicas(Spanned<TopicRef>),
     /// `rack of leader of orders/0`, `brokers other than broker 2`.

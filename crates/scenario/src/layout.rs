@@ -7,6 +7,7 @@
 use crate::ast::{Action, Content, Ids, NodeRef, Relation, Script, Statement, TopicRef};
 use crate::diagnostic::{Problem, Sink};
 use crate::lower;
+use crate::span::Spanned;
 use highwater_protocol::{NodeId, Time, order};
 use highwater_sim::schedule::Role;
 use highwater_sim::{PartitionHistory, Run};
@@ -21,12 +22,13 @@ pub fn meanings(run: &Run, node: &NodeRef) -> Vec<NodeRef> {
     };
     let each = |ids: Vec<NodeId>| ids.into_iter().filter_map(|id| brokers(vec![id])).collect();
     let but = |ids: Vec<NodeId>, one| Vec::from_iter(ids.into_iter().filter(|id| Some(*id) != one));
+    let followers = |partition: &Spanned<TopicRef>| {
+        but(replicas(run, &partition.value), broker(run, &NodeRef::Leader(partition.clone())))
+    };
     match node {
         NodeRef::Replicas(partition) => Vec::from_iter(brokers(replicas(run, &partition.value))),
-        NodeRef::Follower(partition) => {
-            let leader = broker(run, &NodeRef::Leader(partition.clone()));
-            each(but(replicas(run, &partition.value), leader))
-        }
+        NodeRef::Follower(partition) => each(followers(partition)),
+        NodeRef::Followers(partition) => Vec::from_iter(brokers(followers(partition))),
         NodeRef::Relative(relation, own) => {
             let Some(own) = broker(run, own) else { return Vec::new() };
             let others = but(run.schedule().brokers.iter().map(|it| it.id).collect(), Some(own));
@@ -109,6 +111,7 @@ pub(crate) fn settled<'a>(
         for node in action.nodes_mut().into_iter().filter(|node| node.value.needs_layout()) {
             let changed = match &node.value {
                 NodeRef::Relative(_, broker) => first_fault.filter(|_| broker.is_role()),
+                NodeRef::Followers(_) => first_fault,
                 _ => first_move,
             };
             match meanings(&start, &node.value).into_iter().next() {

@@ -337,6 +337,7 @@ impl Display for NodeRef {
             NodeRef::AllBrokers => f.write_str("all brokers"),
             NodeRef::Leader(partition) => write!(f, "leader of {}", partition.value),
             NodeRef::Follower(partition) => write!(f, "follower of {}", partition.value),
+            NodeRef::Followers(partition) => write!(f, "followers of {}", partition.value),
             NodeRef::Replicas(partition) => write!(f, "replicas of {}", partition.value),
             NodeRef::Relative(relation, broker) => write!(f, "{} {broker}", relation.word()),
             NodeRef::Coordinator(group) => {

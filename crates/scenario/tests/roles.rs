@@ -122,6 +122,7 @@ const RACKS: &str = "broker 1 broker.rack=a\nbrokers 2..3 broker.rack=of\n";
 fn the_layout_names_replicas_racks_and_other_brokers() {
     for (role, meant) in [
         ("replicas of orders/0", "brokers 1..3"),
+        ("followers of orders/0", "brokers 1,3"),
         ("rack of leader of orders/0", "rack of"),
         ("rack of broker 1", "rack a"),
         ("rack without the follower of orders", "rack a"),
@@ -147,6 +148,7 @@ fn the_layout_is_refused_where_it_can_have_changed_or_names_nothing() {
     for lines in [
         "at 1s crash broker 2\nat 20s crash brokers other than leader of orders/0",
         "at 1s crash broker other than leader of orders/0 for 1s every 20s",
+        "at 1s crash broker 2\nat 20s crash followers of orders/0",
         "at 1s reassign orders/0 [1]\nat 20s crash replicas of orders/0",
     ] {
         assert!(error(lines).contains("goes by the start of the run"), "{lines}");

@@ -10,7 +10,7 @@ use highwater_explain::{Analysis, Assessment};
 use highwater_protocol::{Micros, order};
 use highwater_report::diff::{RunResultReport, TriedReport};
 use highwater_sim::ledger::DELAY;
-use highwater_sim::ledger::harms::{Kind, Scorecards, Severity};
+use highwater_sim::ledger::harms::{Kind, Owner, Scorecards, Severity, Unit};
 use highwater_sim::schedule::ClientVerb;
 use highwater_sim::{Action, History};
 use highwater_words::Lang;
@@ -72,6 +72,8 @@ impl Cell {
 pub(crate) struct Seen {
     script: String,
     assessment: Arc<Assessment>,
+    /// The longest single outage of writes, and that of reads.
+    longest: [(Measure, Micros); 2],
     single_copy: Micros,
     limits: usize,
     failed_limits: Vec<String>,
@@ -90,11 +92,25 @@ fn has_new_leader(history: &History) -> bool {
     })
 }
 
+fn longest_outage(analysis: &Analysis, owners: &[Owner]) -> Micros {
+    let cards = analysis.assessment.scorecards().cards.iter();
+    let cards = cards.filter(|it| owners.contains(&it.owner) && it.outages.time > Micros::ZERO);
+    let outages = cards.flat_map(|card| analysis.ledger.single_outages(card.owner, card.index));
+    Micros(outages.map(|outage| outage.amount).max().unwrap_or(0))
+}
+
 impl Seen {
     pub(crate) fn new(analysis: &Analysis, failure: Option<&Failure>) -> Seen {
         let mut seen = Seen {
             script: analysis.script.clone(),
             assessment: Arc::clone(&analysis.assessment),
+            longest: [
+                (WRITES, longest_outage(analysis, &[Owner::Producer])),
+                (
+                    Measure::Harm(Kind::Reads),
+                    longest_outage(analysis, &[Owner::Consumer, Owner::Group]),
+                ),
+            ],
             single_copy: Micros::ZERO,
             limits: 0,
             failed_limits: Vec::new(),
@@ -135,7 +151,8 @@ impl Seen {
             self.sum(Severity::Danger),
             self.failed_limits.len() as u64,
             u64::from(self.is_open),
-            amount(Kind::Failed),
+            // A producer that goes down takes its requests with it.
+            if self.stops_clients { 0 } else { amount(Kind::Failed) },
             amount(Kind::Writes),
             amount(Kind::Reads) + amount(Kind::Slow) + amount(Kind::CommitsStuck),
             self.sum(Severity::Repeat) + self.sum(Severity::Disruption) + self.single_copy.0,
@@ -172,7 +189,19 @@ impl Seen {
                 t.slow(&rough_duration(Micros(cards.highest(|card| card.latency.p99.0))))
             }
             _ if harm.is_time() && !harm.is_limit() => {
-                t.lasting(harm.name(lang), &harm.written(cards))
+                let whole = t.lasting(harm.name(lang), &harm.written(cards));
+                // A limit on outages is about the longest one.
+                let longest = self.longest.iter().find(|(own, _)| *own == harm).map(|it| it.1);
+                match longest.filter(|it| (*it + DELAY).0 < harm.amount(cards)) {
+                    Some(longest) if self.limits > 0 => {
+                        t.at_a_time(&whole, &rough_duration(longest))
+                    }
+                    Some(_) => t.in_all(&whole),
+                    None => whole,
+                }
+            }
+            Measure::Harm(kind) if matches!(kind.unit(), Unit::Occurrences | Unit::OpenWaits) => {
+                highwater_words::chart(lang).says(harm.name(lang), &harm.written(cards))
             }
             _ => highwater_words::diff(lang).amount(&harm.written(cards), harm.name(lang)),
         }

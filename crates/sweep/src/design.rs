@@ -7,7 +7,7 @@ pub(crate) use summary::summary;
 pub use usual::{CONTROLS, usual, value_of, with_value};
 
 use highwater_protocol::Micros;
-use highwater_scenario::ast::{Action, Comparison, Expect, Expected, Measure, NodeRef};
+use highwater_scenario::ast::{Action, Comparison, Expect, Expected, Ids, Measure, NodeRef};
 use highwater_scenario::ast::{Script, Setting, Statement};
 use highwater_scenario::{Plan, Severity, compile, edit, parse, print, title};
 use highwater_words::Lang;
@@ -143,6 +143,26 @@ pub(crate) fn warm_up(plan: &Plan) -> Micros {
     let consumers = schedule.consumers.iter().map(|spec| spec.start);
     let last = producers.chain(consumers).chain(schedule.actions.iter().map(|it| it.at)).max();
     Micros(last.unwrap_or_default().0) + Micros::from_secs(10)
+}
+
+/// The design with the controller at this place of its list active at the start.
+pub(crate) fn with_active_controller(text: &str, plan: &Plan, place: usize) -> String {
+    let mut all = Vec::from_iter(plan.schedule.controller_ids().iter().map(|id| id.0));
+    let place = place % all.len();
+    if place == 0 {
+        return text.to_owned();
+    }
+    all.rotate_left(place);
+    let (order, mut is_listed) = (Ids::of(all.iter().copied()), false);
+    let text = rewritten(text, |statement| {
+        if let Statement::Controller { ids: Some(ids), .. } = statement
+            && all.iter().all(|id| ids.value.contains(*id))
+        {
+            (ids.value, is_listed) = (order.clone(), true);
+        }
+        true
+    });
+    if is_listed { text } else { format!("{text}controllers {order}\n") }
 }
 
 /// The design with all its clients in a rack. They get that rack's links in place of their own.

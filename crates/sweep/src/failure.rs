@@ -103,7 +103,7 @@ fn completed(line: &str, partition: &str) -> String {
     let word = |index: usize| tokens.get(index).map_or("", |it| &line[it.span.range()]);
     let mut whole = line.to_owned();
     for (index, token) in tokens.iter().enumerate().rev() {
-        let is_role = ["leader", "follower", "replicas"].contains(&word(index));
+        let is_role = ["leader", "follower", "followers", "replicas"].contains(&word(index));
         if is_role && !["of", "="].contains(&word(index + 1)) {
             whole.insert_str(token.span.range().end, &format!(" of {partition}"));
         }

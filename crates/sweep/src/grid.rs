@@ -90,7 +90,9 @@ impl Table {
             highwater_scenario::vary::with_values(&job.design, &own, self.lang)
                 .unwrap_or(job.design)
         };
-        let first = (number > 0).then(|| (self.short_name(0), text_of(0)));
+        // That is the first design with the same value.
+        let first = number % (self.cells.len() / designs.len());
+        let first = (index > 0).then(|| (letter(0), text_of(first)));
         let first = first.as_ref().map(|(name, text)| (&**name, &**text));
         let name = design::name(index, &designs[index]);
         Heading {
@@ -115,6 +117,11 @@ impl Table {
         notes.extend(those(design::has_breaks).map(|names| t.steady(&names)));
         notes.extend(those(|plan| plan.schedule.consumers.is_empty()).map(|it| t.no_consumer(&it)));
         notes.extend(those(has_zoneless_controllers).map(|it| t.zoneless_controllers(&it)));
+        let is_bare = |at: &usize| design::limits(&self.sweep.designs[*at]).is_empty();
+        let takers =
+            (1..self.sweep.designs.len()).filter(|at| self.has_limits(*at)).filter(is_bare);
+        let takers = self.listed(takers.map(letter).collect());
+        notes.extend((!takers.is_empty()).then(|| t.limits_taken(&takers)));
         for (index, plan) in plans() {
             let omitted = &plan.schedule.environment.omitted.not_simulated;
             notes.extend(

@@ -33,7 +33,9 @@ impl Table {
             }
         }
         let (lost, only) = (losses.len(), losses.first().copied().filter(|_| losses.len() == 1));
-        (lost > 0 || is_clear && tried > 0).then_some(Tally { lost, tried, only })
+        // The sentence about a single loss names the failure, and counts nothing.
+        let tally = Tally { lost, tried: if only.is_some() { 0 } else { tried }, only };
+        (lost > 0 || is_clear && tried > 0).then_some(tally)
     }
 
     /// The better news, and the worse.
@@ -56,8 +58,8 @@ impl Table {
             };
             let (lost_in, tried) = (&count(lost), &count(tried));
             match only.map(|row| self.failures[row].name(self.lang)) {
-                Some(name) if most == Some(1) => bad.push(t.lost_in_one(names, tried, name)),
-                Some(name) => good.push(t.lost_in_one(names, tried, name)),
+                Some(name) if most == Some(1) => bad.push(t.lost_in_one(names, name)),
+                Some(name) => good.push(t.lost_in_one(names, name)),
                 None if lost == 0 => good.push(t.lost_nothing(names, tried)),
                 None if losses.is_empty() => losses.push(t.lost_in(names, lost_in, tried)),
                 None => losses.push(t.lost_in_more(names, lost_in, tried)),

@@ -18,8 +18,8 @@ use highwater_words::Lang;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
-/// Each try has the next seed, and begins so much later. These spread over a broker's heartbeat,
-/// and share no period with a usual rate.
+/// Each try has the next seed and active controller, and begins so much later. These spread over a
+/// broker's heartbeat, and share no period with a usual rate.
 pub(crate) const SHIFTS: [Micros; 3] = [Micros(0), Micros(709_000), Micros(1_331_000)];
 /// This try strikes right after the leader's next write, which no follower has yet.
 const AIMED: usize = 1;
@@ -110,7 +110,8 @@ async fn against(design: &str, failure: &Failure, lang: Lang) -> Result<Tries, C
     let mut tries = Tries { scripts: Vec::new(), is_complete: true };
     let mut lack = "";
     for (number, shift) in SHIFTS.into_iter().enumerate() {
-        let design = with_seed(design, &plan, number, lang)?;
+        let design = design::with_active_controller(design, &plan, number);
+        let design = with_seed(&design, &plan, number, lang)?;
         let start = Time::ZERO + design::warm_up(&plan) + shift;
         // The seed also places the replicas.
         let mut schedule = planned(&design, lang).map_err(Cell::CannotRun)?.schedule;

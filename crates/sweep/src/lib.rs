@@ -23,4 +23,4 @@ pub use failure::Failure;
 pub use highwater_chart::grid::{Cell as Shown, Grid, Heading};
 pub use highwater_scenario::link::Sweep;
 pub use job::Job;
-pub use table::{FAILURE, Table};
+pub use table::{DESIGNS_MAX, FAILURE, Table};

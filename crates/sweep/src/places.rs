@@ -75,7 +75,7 @@ fn lacking(run: &Run, node: &NodeRef, lang: Lang) -> &'static str {
             t.one_zone
         }
         NodeRef::Relative(..) => t.no_zones,
-        NodeRef::Follower(_) => t.no_follower,
+        NodeRef::Follower(_) | NodeRef::Followers(_) => t.no_follower,
         _ => t.no_topic,
     }
 }

@@ -13,7 +13,7 @@ use highwater_words::{Lang, count};
 /// The name that asks for the failures.
 pub const FAILURE: &str = "failure";
 const DESIGN: &str = "design";
-const DESIGNS_MAX: usize = 26;
+pub const DESIGNS_MAX: usize = 26;
 /// With failures, each cell takes several long runs.
 const CELLS_MAX: u64 = 1_000;
 

@@ -990,7 +990,10 @@ sweep-choose = Click a cell for its reason.
 sweep-not-run = not run
 # $what, $time
 sweep-lasting = { $what } for { $time }
-sweep-a-write = { $time } a write
+sweep-in-all = { $harm } in all
+# $harm, $longest
+sweep-at-a-time = { $harm } in all, at most { $longest } at a time
+sweep-a-write = { $time } a write (median)
 sweep-slow = slow: { $time } a write (p99)
 sweep-goes-on = writes go on
 sweep-single-copy = a single copy for { $time }
@@ -998,6 +1001,7 @@ sweep-clients-down = clients are down too
 sweep-not-over = not over when the run ends
 sweep-limit-fails = fails: { $limit }
 sweep-limits-hold = { $designs } kept your limits in every run.
+sweep-limits-taken = { $designs }: the limits are those of A.
 sweep-other-runs = other runs: { $harms }
 sweep-untried = some places weren't tried
 sweep-not-applicable = doesn't apply
@@ -1024,8 +1028,8 @@ sweep-lost-nothing =
     }
 # $designs, $count, $all
 sweep-lost-in = { $designs } lost acknowledged records in { $count } of { $all } failures
-# $designs, $all, $failure
-sweep-lost-in-one = { $designs } lost acknowledged records in 1 of { $all } failures: "{ $failure }".
+# $designs, $failure
+sweep-lost-in-one = { $designs } lost acknowledged records in one failure: "{ $failure }".
 # $designs, $count, $all
 sweep-lost-in-more = { $designs } in { $count } of { $all }
 sweep-unclear = Can't tell whether { $designs } can lose records: see the cells.
@@ -1070,6 +1074,7 @@ failure-other-zone-power = Another zone loses power
 failure-zone-cut = The leader's zone is cut off, with the clients
 failure-roll = A rolling restart, with one broker down
 failure-follower-then-leader = A follower crashes, then the leader
+failure-followers-then-disk = The followers stop, then the leader loses its disk
 failure-controller-and-leader = The active controller crashes with the leader
 failure-replicas-power = All replicas lose power
 failure-own = The script's own faults
@@ -4654,6 +4659,7 @@ word-next-broker-id = a broker of this script
 word-next-all-brokers = all brokers of this script
 word-next-leader = the broker that is a partition's leader at that time
 word-next-follower = a partition's first in-sync follower at that time
+word-next-followers = all of a partition's followers at the start
 word-next-coordinator = the broker that is a group's coordinator at that time
 word-next-group = a consumer group, by its group.id
 word-next-rack = all nodes of one rack

@@ -39,7 +39,11 @@ async fn hand_out(form: Form, text: String) {
 pub(super) fn import(part: Part, text: &str) {
     let lang = now().lang;
     let readers = Readers::start(lang, hear_readers);
-    readers.ask([brought::file("pasted", text)].into_iter(), false, None);
+    readers.ask(
+        [brought::file(highwater_words::bring(lang).pasted, text)].into_iter(),
+        false,
+        None,
+    );
     change(|it| {
         it.status = highwater_words::bring(lang).reading.to_owned();
         it.importing.replace((readers, part)).into_iter().for_each(|(earlier, _)| earlier.stop());

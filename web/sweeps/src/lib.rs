@@ -14,7 +14,7 @@ use highwater_scenario::text::normalize;
 use highwater_scenario::title;
 pub use highwater_sim::pause::Task;
 pub use highwater_sweep::{Cell, Job};
-use highwater_sweep::{FAILURE, Sweep, Table, design};
+use highwater_sweep::{DESIGNS_MAX, FAILURE, Sweep, Table, design};
 use highwater_web_messages::sweep::Opening;
 use highwater_words::Lang;
 use queue::Queue;
@@ -31,8 +31,8 @@ pub struct Session {
     table: Option<Table>,
     problem: Option<String>,
     queue: Queue,
-    /// The last table against failures, while another kind is shown.
-    kept: Option<Sweep>,
+    /// The last table against failures, and the script that it was opened with.
+    kept: Option<(Sweep, String)>,
     /// Earlier states of `sweep`, the latest last.
     undo: Vec<Sweep>,
     editing: Option<Part>,
@@ -105,7 +105,7 @@ impl Session {
 
     fn open(&mut self, opening: Opening) {
         if is_against_failures(&self.sweep) {
-            self.kept = Some(self.sweep.clone());
+            self.kept = Some((self.sweep.clone(), self.opening.script.clone()));
         }
         let (script, asked) = (opening.script.clone(), opening.asked.clone());
         let mut sweep = Sweep { asked, designs: vec![script.clone()], failures: Vec::new() };
@@ -116,11 +116,13 @@ impl Session {
             }
             (Some(Ok(linked)), _) => sweep = linked,
             (Some(Err(error)), _) => self.problem = Some(error.message(self.lang)),
-            // The reader's other designs and failures stay.
-            (None, Some(kept)) if is_against_failures(&sweep) => {
+            // A new script replaces only the earlier one. What the reader has changed stays.
+            (None, Some((kept, earlier))) if is_against_failures(&sweep) => {
                 sweep = kept.clone();
-                if !sweep.designs.contains(&script) && !self.is_run(&script) {
-                    sweep.designs[0] = script;
+                if script != *earlier && !sweep.designs.contains(&script) && !self.is_run(&script) {
+                    let is_full = sweep.designs.len() == DESIGNS_MAX;
+                    let replaced = usize::from(is_full || sweep.designs[0] == *earlier);
+                    sweep.designs.splice(..replaced, [script]);
                     undo.push(kept.clone());
                 }
             }
@@ -166,7 +168,8 @@ impl Session {
     /// The designs that can be added, each with its name in the menu, and whether to edit it.
     fn offers(&self) -> Vec<(String, String, bool)> {
         let (t, designs) = (highwater_words::sweep(self.lang), &self.sweep.designs);
-        let usual = designs.first().map(|first| design::usual(first, self.lang));
+        let usual =
+            designs.iter().map(|text| design::usual(text, self.lang)).find(|all| !all.is_empty());
         let usual = usual.into_iter().flatten().filter(|text| !designs.contains(text));
         let usual = usual.map(|text| (title::own(&text).unwrap_or_default(), text, false));
         let copy = |(index, text): (usize, &String)| {

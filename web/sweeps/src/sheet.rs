@@ -2,10 +2,10 @@
 
 use crate::view::{Chosen, Editor, Part, Sheet, Variable};
 use crate::{Session, is_against_failures};
-use highwater_scenario::link;
 use highwater_scenario::vary::{self, Axis, Variations};
+use highwater_scenario::{Severity, compile, link};
 use highwater_sweep::{FAILURE, Failure, Table, design};
-use highwater_words::count;
+use highwater_words::{Lang, count};
 
 impl Session {
     pub fn sheet(&self) -> Sheet {
@@ -77,7 +77,11 @@ impl Session {
                         .map(|(key, values)| control(key, values, design::value_of(plan, key)))
                 });
                 let controls = controls.collect();
-                (design::name(index, &text), plan.err(), controls)
+                (
+                    design::name(index, &text),
+                    plan.err().and_then(|_| first_error(&text, lang)),
+                    controls,
+                )
             }
             Part::Failure(_) => {
                 let name = highwater_words::sweep(lang).failure.to_owned();
@@ -88,6 +92,14 @@ impl Session {
         let problem = problem.filter(|_| !text.trim().is_empty());
         Some(Editor { part, name, text, version: self.version, problem, controls, can_remove })
     }
+}
+
+/// With its line.
+fn first_error(text: &str, lang: Lang) -> Option<String> {
+    let mut all = compile(text).diagnostics.into_iter();
+    let error = all.find(|found| found.severity() == Severity::Error)?;
+    let line = text[..error.span.range().start].matches('\n').count() + 1;
+    Some(highwater_words::page(lang).lesson_fault(&count(line), &error.message(lang)))
 }
 
 fn control(key: &str, values: &[&str], value: String) -> (Variable, String) {

@@ -95,6 +95,15 @@ fn the_other_designs_stay_when_the_script_is_tested_again() {
 }
 
 #[test]
+fn an_edited_first_design_stays_when_the_script_is_tested_again() {
+    let mut session = opened();
+    session.ask(Ask::Write(Part::Design(0), format!("# Edited\n{SCRIPT}")));
+    assert_eq!(session.begin(SCRIPT, &["failure"], "").names(), ["A · Edited"]);
+    let changed = format!("# Mine\n{SCRIPT}");
+    assert_eq!(session.begin(&changed, &["failure"], "").names(), ["A · Mine", "B · Edited"]);
+}
+
+#[test]
 fn a_refused_change_keeps_the_table() {
     let mut session = opened();
     let before = session.sheet().grid;
@@ -103,6 +112,8 @@ fn a_refused_change_keeps_the_table() {
     session.ask(Ask::Edit(Some(Part::Design(0))));
     let sheet = session.ask(Ask::Set("replication.factor".into(), "5".into())).sheet();
     assert!(sheet.problem.is_some() && sheet.editor.unwrap().text == SCRIPT);
+    let sheet = session.ask(Ask::Write(Part::Design(0), format!("{SCRIPT}crush"))).sheet();
+    assert!(sheet.editor.unwrap().problem.unwrap().starts_with("Line 3: "));
 }
 
 #[test]

@@ -109,7 +109,7 @@ impl NodeRef {
 
     /// Whether it stands for nodes that the [layout](crate::layout) decides.
     pub fn needs_layout(&self) -> bool {
-        matches!(self, NodeRef::Replicas(_) | NodeRef::Relative(..))
+        matches!(self, NodeRef::Followers(_) | NodeRef::Replicas(_) | NodeRef::Relative(..))
     }
 }
 

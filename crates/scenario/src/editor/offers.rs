@@ -140,7 +140,7 @@ impl Offers<'_> {
         let has = |thing| !self.names(thing).is_empty();
         let has_zookeeper = super::generation_of(self.script).version() < (4, 0, 0);
         let fits = |word: &&str| match *word {
-            "leader" | "follower" | "replicas" => verb != "link",
+            "leader" | "follower" | "followers" | "replicas" => verb != "link",
             "coordinator" => verb != "link" && has(Thing::Group),
             "rack" | "racks" => !self.racks().is_empty(),
             "controller" => is_end || is_process || verb == "power-loss",

@@ -8,10 +8,11 @@ use crate::lex::TokenKind;
 use crate::span::Spanned;
 
 /// What a node can begin with.
-pub(crate) const NODE_WORDS: [&str; 15] = [
+pub(crate) const NODE_WORDS: [&str; 16] = [
     "broker",
     "leader",
     "follower",
+    "followers",
     "replicas",
     "coordinator",
     "brokers",
@@ -27,7 +28,8 @@ pub(crate) const NODE_WORDS: [&str; 15] = [
 ];
 
 /// These need `of`.
-pub(crate) const ROLE_WORDS: [&str; 4] = ["leader", "follower", "replicas", "coordinator"];
+pub(crate) const ROLE_WORDS: [&str; 5] =
+    ["leader", "follower", "followers", "replicas", "coordinator"];
 
 /// What one broker can begin with.
 const BROKER_WORDS: [&str; 5] = ["broker", "leader", "follower", "coordinator", "the"];
@@ -154,6 +156,7 @@ impl Cursor<'_> {
             let role = match word {
                 "leader" => NodeRef::Leader,
                 "follower" => NodeRef::Follower,
+                "followers" => NodeRef::Followers,
                 _ => NodeRef::Replicas,
             };
             return Ok(Spanned::new(role(partition.clone()), partition.span));

@@ -1,6 +1,6 @@
 //! What a design is, or what sets it apart from the first one, in a few words.
 
-use super::usual::{MINIMUM, UNCLEAN, value_of};
+use super::usual::{MINIMUM, UNCLEAN, value_of_topic, written_topics};
 use super::{at_rest, planned, rewritten, without};
 use highwater_explain::figures::rough_duration;
 use highwater_protocol::order;
@@ -19,7 +19,11 @@ const IN_FACTS: [&str; 8] =
 /// Each in words, and whether it is worth saying of a design that stands alone.
 fn facts(plan: &Plan, lang: Lang) -> Vec<(String, bool)> {
     let (t, schedule) = (highwater_words::sweep(lang), &plan.schedule);
-    let is_unclean = value_of(plan, UNCLEAN) == "true";
+    let values = |key| {
+        order::each_once(written_topics(plan).map(|topic| value_of_topic(plan, topic, key)))
+            .join("/")
+    };
+    let is_unclean = values(UNCLEAN).contains("true");
     let (zones, controllers) = (schedule.racks().count(), schedule.controller_ids().len());
     let links = schedule.environment.links.iter().filter_map(|link| link.latency);
     let latency = links.fold(schedule.environment.latency, Ord::max);
@@ -30,8 +34,8 @@ fn facts(plan: &Plan, lang: Lang) -> Vec<(String, bool)> {
         false => "ZooKeeper".to_owned(),
     };
     vec![
-        (t.replicas(&value_of(plan, "replication.factor")), true),
-        (t.minimum(&value_of(plan, MINIMUM)), true),
+        (t.replicas(&values("replication.factor")), true),
+        (t.minimum(&values(MINIMUM)), true),
         (format!("acks={}", acks.join("/")), !acks.is_empty()),
         (if is_unclean { t.unclean } else { t.clean }.to_owned(), is_unclean),
         (if zones > 0 { t.zones(&count(zones)) } else { t.no_zones.to_owned() }, zones > 0),

@@ -71,18 +71,25 @@ pub fn with_value(text: &str, key: &str, value: &str, lang: Lang) -> Result<Stri
     planned(&changed, lang).map(|_| changed)
 }
 
-/// The first topic that a producer writes to, or else the first topic.
-pub(super) fn main_topic(plan: &Plan) -> Option<&TopicSpec> {
-    let index = plan.schedule.producers.first().map_or(0, |spec| spec.topic);
-    plan.schedule.topic_specs().nth(usize::from(index))
+/// The topic of each producer, or else the first topic.
+pub(super) fn written_topics(plan: &Plan) -> impl Iterator<Item = &TopicSpec> {
+    let producers = &plan.schedule.producers;
+    let indices = producers.iter().map(|it| it.topic).chain(producers.is_empty().then_some(0));
+    indices.filter_map(|index| plan.schedule.topic_specs().nth(usize::from(index)))
 }
 
 /// The value of one of the [`CONTROLS`], for the first producer and its topic.
 pub fn value_of(plan: &Plan, key: &str) -> String {
+    if key == "acks" {
+        return plan.schedule.producers.first().map_or(Acks::All, |it| it.config.acks).to_string();
+    }
+    written_topics(plan).next().map(|topic| value_of_topic(plan, topic, key)).unwrap_or_default()
+}
+
+pub(super) fn value_of_topic(plan: &Plan, topic: &TopicSpec, key: &str) -> String {
     use highwater_protocol::metadata::ConfigKey;
-    let (schedule, Some(topic)) = (&plan.schedule, main_topic(plan)) else { return String::new() };
+    let schedule = &plan.schedule;
     match key {
-        "acks" => schedule.producers.first().map_or(Acks::All, |it| it.config.acks).to_string(),
         MINIMUM => schedule.min_insync_replicas(topic).to_string(),
         UNCLEAN => {
             let own =

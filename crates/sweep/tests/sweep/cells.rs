@@ -83,7 +83,7 @@ fn the_one_broker_that_groups_need_is_found() {
 fn a_run_lasts_until_its_records_have_an_outcome() {
     let table = finished("failure=none", &[ZONES], &["crash replicas", "crash replicas for 5m"]);
     expect![[r#"
-        7 ms a write
+        7 ms a write (median)
         no writes for ≥ 155.2 s; 327 failed; not over when the run ends
         979 failed; no writes for 302.6 s"#]]
     .assert_eq(&words(&table).join("\n"));
@@ -170,4 +170,37 @@ fn with_zookeeper_the_controller_is_a_broker() {
     let design = "kafka 2.8\ntopic orders replicas=[2,3,1]\nproducer web rate=5/s\n";
     let script = finished("failure=controller-and-leader", &[design], &[]).script(0).unwrap();
     assert!(script.contains("crash broker 1 for 60s"), "{script}");
+}
+
+#[test]
+fn each_try_has_another_active_controller() {
+    let combined = ZONES.replacen("1..3", "1..3 process.roles=broker,controller", 1);
+    let apart = format!("{ZONES}controllers 101..103\ncontroller 101 broker.rack=a\n");
+    let table = finished("failure=controller-and-leader", &[&combined, &apart], &[]);
+    expect![[r#"
+        no writes for 72.8 s
+        no writes for 14.3 s"#]]
+    .assert_eq(&words(&table).join("\n"));
+    assert!(at_once(table.job(1).scripts(Lang::En))[2].contains("controllers 103,101..102"));
+}
+
+#[test]
+fn a_minimum_of_one_loses_records_with_the_last_disk() {
+    let weak = ZONES.replace("replicas=2", "replicas=1");
+    let table = finished("failure=followers-then-disk", &[ZONES, &weak], &[]);
+    expect![[r#"
+        no writes for 43.1 s
+        207 lost; 815 failed; no writes for 259.3 s; a single copy for 30 s"#]]
+    .assert_eq(&words(&table).join("\n"));
+}
+
+#[test]
+fn two_outages_are_not_told_as_one() {
+    let limited = format!("{ZONES}expect write outage < 8s\n");
+    let twice = "pause leader for 5s\nat 15s pause leader for 6s";
+    let table = finished("failure=none", &[ZONES, &limited], &[twice]);
+    expect![[r#"
+        no writes for 11 s in all
+        no writes for 11 s in all, at most 6 s at a time"#]]
+    .assert_eq(&words(&table)[2..].join("\n"));
 }

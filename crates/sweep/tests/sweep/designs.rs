@@ -16,6 +16,10 @@ fn a_heading_names_what_differs() {
         ("[1,2,3] min.insync.replicas=2", "[1,2] unclean.leader.election.enable=true"),
         ("rack=c", "rack=b"),
         ("acks=all", "acks=7"),
+        (
+            "web acks=all rate=5/s",
+            "web topic=orders\ntopic logs replicas=[1]\nproducer agent topic=logs",
+        ),
     ];
     let others = changes.map(|(old, new)| ZONES.replace(old, new));
     let designs = Vec::from_iter([ZONES].into_iter().chain(others.iter().map(String::as_str)));
@@ -29,7 +33,8 @@ fn a_heading_names_what_differs() {
         E: other lines differ
         F: as A, but 2 replicas, minimum 1, unclean elections
         G: 2 zones
-        H: `acks` must be `all`, `1` or `0`, not `7`"#]]
+        H: `acks` must be `all`, `1` or `0`, not `7`
+        I: 3/1 replicas, minimum 2/1, topic=orders, rate=10/s, topic=logs"#]]
     .assert_eq(&lines.join("\n"));
 }
 

@@ -97,7 +97,7 @@ fn name(node: &NodeRef, lang: Lang) -> String {
         NodeRef::Program(name) => x.program(name),
         NodeRef::Leader(partition) => x.leader_of(&partition.value.to_string()),
         NodeRef::Follower(partition) => x.follower_of(&partition.value.to_string()),
-        NodeRef::Replicas(_) | NodeRef::Relative(..) => node.to_string(),
+        NodeRef::Followers(_) | NodeRef::Replicas(_) | NodeRef::Relative(..) => node.to_string(),
         NodeRef::Coordinator(group) => x.coordinator_of(&group.value),
         NodeRef::AllBrokers => i18n::texts(lang).all_brokers.to_owned(),
         NodeRef::All => x.everyone.to_owned(),

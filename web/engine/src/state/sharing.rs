@@ -291,13 +291,14 @@ impl State {
         }
         let linked = !self.script.is_blank() && self.refresh_link().is_ok();
         self.effects.push(Effect::SetFragment(match &self.link {
+            _ if self.sweep_link().is_some() => self.fragment(),
             // The address can't follow the clock. Without an instant, a reload plays again.
             Some((_, script))
                 if linked && self.playing.is_some() && self.watching.until.is_some() =>
             {
                 format!("{script}{}", self.before.link)
             }
-            _ if linked || self.sweep_link().is_some() => self.fragment(),
+            _ if linked => self.fragment(),
             _ => "#".to_owned(),
         }));
     }

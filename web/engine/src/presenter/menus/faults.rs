@@ -152,6 +152,7 @@ fn others(action: &Action) -> Vec<ProcessVerb> {
         | NodeRef::Racks(_)
         | NodeRef::Leader(_)
         | NodeRef::Follower(_)
+        | NodeRef::Followers(_)
         | NodeRef::Replicas(_)
         | NodeRef::Relative(..)
         | NodeRef::Coordinator(_) => &[Crash, PowerLoss, Stop, Pause],
