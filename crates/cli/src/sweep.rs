@@ -175,7 +175,7 @@ fn lines(table: &Table, grid: &Grid) -> Vec<(Vec<String>, Vec<Shade>)> {
             let words = cells.iter().map(|cell| cell.lines[..shown(cell)].get(line));
             let verdict = table.cells[row].as_ref().filter(|_| has_verdicts(table, grid));
             let verdict = verdict.filter(|_| line == 0).map(|cell| cell.sentence(table.lang));
-            let words = [Some(name).filter(|_| line == 0)].into_iter().chain(words);
+            let words = [(line == 0).then_some(name)].into_iter().chain(words);
             let words = words.map(|it| it.cloned().unwrap_or_default()).chain(verdict);
             all.push((words.collect(), cells.iter().map(|cell| cell.shade).collect()));
         }

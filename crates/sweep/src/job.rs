@@ -172,7 +172,8 @@ fn later(text: &str, shift: Micros) -> String {
         let last = action.timed().and_then(|it| it.last).map(|it| (it.span, it.value));
         for (span, instant) in [(time.span, time.value)].into_iter().chain(until).chain(last) {
             let micros = instant.micros + shift.0;
-            let unit = if micros % 1_000 == 0 { TimeUnit::Second } else { TimeUnit::Milli };
+            let unit =
+                if micros.is_multiple_of(1_000) { TimeUnit::Second } else { TimeUnit::Milli };
             let text = Duration { micros, unit }.to_string();
             changes.push(Replacement { range: span.range(), text });
         }

@@ -43,10 +43,10 @@ const KINDS = {
 
 /**
  * Loads the class of such a figure.
- * @param {keyof KINDS} kind
+ * @param {keyof typeof KINDS} kind
  */
 export const classOf = (kind) =>
-  KINDS[kind]().catch((error) => {
+  KINDS[kind]().catch((/** @type {unknown} */ error) => {
     troubles.set(error, "download");
     warnOnce(`${HELP.download}: ${error}`);
     throw error;
