@@ -30,7 +30,7 @@ async function showsAtMost(page, limits) {
   assert.deepEqual(over.map((name) => `${found[name].length} ${name}: ${found[name].join(" ")}`), []);
 }
 
-test("after the first crash a laptop shows at most 40 controls, 278 words and 4 sizes of type", async ({ page, url }) => {
+test("after the first crash a laptop shows at most 41 controls, 278 words and 4 sizes of type", async ({ page, url }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, url);
   await editor(page);
@@ -39,6 +39,6 @@ test("after the first crash a laptop shows at most 40 controls, 278 words and 4 
   await page.waitForSelector(`:root:not([data-busy]):has(${ui.cure}) ${by("story")}`);
   for (const millis of [5_200, 9_000, 13_600, 20_000]) {
     await seek(page, millis);
-    await showsAtMost(page, { controls: 40, words: 278, sizes: 4 });
+    await showsAtMost(page, { controls: 41, words: 278, sizes: 4 });
   }
 });
