@@ -76,6 +76,15 @@ test("the table works by keyboard, and the browser leads back to it", async ({ p
   assert.deepEqual(await cells(page, 2), before);
 });
 
+test("the reason doesn't cover its cell", async ({ page, url }) => {
+  await page.setViewportSize({ width: 1366, height: 600 });
+  const rows = await twoDesigns(page, url);
+  await use(page, `${ui.sweepCell} >> nth=${rows.length * 2 - 1}`).click();
+  await page.waitForSelector(`${by("sweep-second")}[aria-busy="false"]`);
+  const [cell, reason] = [await page.locator("td > [aria-current]").boundingBox(), await page.locator(by("sweep-reason")).boundingBox()];
+  assert.ok(cell.y + cell.height <= reason.y, JSON.stringify([cell, reason]));
+});
+
 test("after a run was watched, the address has the table again", async ({ page, url }) => {
   await open(page, url);
   await use(page, ui.againstFailures).click();

@@ -1,5 +1,6 @@
 //! The two lines of one cell. The engine finds its reason, as that of any other script.
 
+use crate::browser::dom;
 use crate::components::prose;
 use crate::msg::Msg;
 use crate::store::use_ui;
@@ -22,6 +23,10 @@ pub(super) fn Reason(props: &ReasonProps) -> Html {
     let on = ui.on.clone();
     use_effect_with(chosen.run.clone(), move |run| {
         run.iter().for_each(|fragment| on.emit(Msg::ExplainSwept(fragment.clone())));
+    });
+    // It takes room from the cells, and more once the reason is there.
+    use_effect_with((chosen.place, props.reason.clone()), |_| {
+        dom::bring_into_sight(".sweep td > [aria-current]");
     });
     let watch = |fragment: &String| {
         let onclick = ui.say(Msg::OpenSwept(fragment.clone(), is_alone));

@@ -118,7 +118,7 @@ fn chosen(table: &Table, place: usize) -> Option<Chosen> {
         let actions = actions.map(|line| Vec::from_iter(line.split_whitespace()).join(" "));
         let lines = Vec::from_iter(actions.take(3).map(|line| format!("`{line}`")));
         let runs = highwater_words::sweep(table.lang).worst_of(&count(ran.tried.runs));
-        format!("{runs} {}", lines.join(" "))
+        format!("{runs} {}", lines.join("; "))
     });
     Some(Chosen {
         place,
