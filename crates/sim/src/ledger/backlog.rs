@@ -9,7 +9,7 @@ use super::pieces::Piece;
 use super::unread::kept_at;
 use super::{Detail, Interval, Sources, Timeline};
 use crate::pause::pause;
-use crate::recording::series::Series;
+use crate::recording::series::{Scan, Series};
 
 /// Waits between two pauses.
 const WAITS: usize = 1 << 13;
@@ -27,9 +27,9 @@ pub struct ReadWaits {
 }
 
 /// A reader in one partition.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(super) struct Cursor<'a> {
-    pub positions: &'a Series,
+    pub positions: Scan<'a>,
     /// It never wanted the records below this.
     pub start: Offset,
     /// The last stable offset, if it waits for that.
@@ -67,14 +67,16 @@ impl Reader<'_> {
         let mut meter = Meter::new(baseline, self.outages, Some(&self.breaks));
         let mut end_to_end = Timeline::until(sources.history.now);
         let mut unread = 0;
+        let produced = sources.history.producers.iter().map(|it| Scan::new(&it.produced));
+        let produced = Vec::from_iter(produced);
         for (index, Read { wait, producer, value, is_open }) in self.reads().enumerate() {
             if index.is_multiple_of(WAITS) {
                 pause().await;
             }
             meter.note(wait);
             if sources.detail == Detail::All {
-                let produced = &sources.history.producers[producer].produced;
-                Wait::of_writes(produced, wait.partition, value..value + wait.records, wait.until)
+                let values = value..value + wait.records;
+                Wait::of_writes(&produced[producer], wait.partition, values, wait.until)
                     .for_each(|own| end_to_end.note(own.since, own.until));
                 unread += if is_open { wait.records } else { 0 };
             }
@@ -98,7 +100,7 @@ impl Reader<'_> {
     /// is another harm, and nobody waits for it.
     fn take_read(&self, producer: usize, batch: &mut Acknowledgement) -> Option<Read> {
         let history = self.sources.history;
-        let cursor = (*self.cursors.get(usize::from(batch.partition.0))?)?;
+        let cursor = self.cursors.get(usize::from(batch.partition.0))?.as_ref()?;
         let value = (batch.count > 0).then_some(batch.first)?;
         let offset = kept_at(&self.pieces[producer], value).filter(|at| *at >= cursor.start)?;
         let since = match cursor.stable {
@@ -112,7 +114,9 @@ impl Reader<'_> {
             None => batch.time,
         };
         let read = cursor.positions.first_above(offset, since);
-        let position = read.and_then(|time| cursor.positions.at(time));
+        // This is asked for nearly every record, and one alone needs no count.
+        let position =
+            read.filter(|_| batch.count > 1).and_then(|time| cursor.positions.series.at(time));
         let records = position.map_or(batch.count, |next| next.abs_diff(offset));
         let records = records.clamp(1, batch.count);
         batch.first += records;

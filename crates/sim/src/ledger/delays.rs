@@ -7,7 +7,7 @@ use highwater_protocol::{Micros, PartitionId, Time, order};
 
 use super::outages::{Outages, UsualWait, clipped, without};
 use super::{DELAY, Interval, Sources, total};
-use crate::recording::series::Series;
+use crate::recording::series::Scan;
 use crate::schedule::ActionKind;
 
 /// A wait is slow if it is so many times the usual one, and longer than [`DELAY`].
@@ -34,17 +34,17 @@ impl Wait {
 
     /// Of records with these values, one wait for each instant at which some were sent.
     pub(super) fn of_writes(
-        produced: &Series,
+        produced: &Scan,
         partition: PartitionId,
         values: Range<u64>,
         until: Time,
     ) -> impl Iterator<Item = Wait> {
-        let first = produced.index_above(values.start as i64, 0..produced.len());
         let mut value = values.start;
-        produced.range(first..produced.len()).map_while(move |(since, sent)| {
+        std::iter::from_fn(move || {
+            let (since, sent) = (value < values.end).then(|| produced.above(value as i64))??;
             let next = values.end.min(sent.unsigned_abs());
-            let records = next.checked_sub(std::mem::replace(&mut value, next))?;
-            (records > 0).then_some(Wait { partition, since, until, records })
+            let records = next - std::mem::replace(&mut value, next);
+            Some(Wait { partition, since, until, records })
         })
     }
 }

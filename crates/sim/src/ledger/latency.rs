@@ -4,6 +4,7 @@ use super::delays::Wait;
 use super::{Detail, Sources, Timeline};
 use crate::Run;
 use crate::pause::{self, pause};
+use crate::recording::series::Scan;
 use highwater_protocol::{Micros, PartitionId, Time, order};
 
 /// From `send` to the acknowledgement, over every record that was acknowledged. Percentiles are by
@@ -38,9 +39,10 @@ impl Run {
         for (producer, batches) in
             self.history().producers.iter().zip(&self.recorder.notes.acknowledgements)
         {
+            let produced = Scan::new(&producer.produced);
             for batch in batches.iter().filter(|batch| batch.partition == id) {
                 let values = batch.first..batch.first + batch.count;
-                let each = Wait::of_writes(&producer.produced, id, values, batch.time);
+                let each = Wait::of_writes(&produced, id, values, batch.time);
                 waits.extend(each.map(|wait| (wait.length(), wait.records)));
                 progress.push((batch.time, batch.count));
             }
@@ -85,38 +87,23 @@ pub(super) async fn of_producer(sources: &Sources<'_>, producer: usize) -> (Late
     if sources.detail == Detail::Unusual && sources.layout.schedule.limits.is_empty() {
         return Default::default();
     }
-    let produced = &sources.history.producers[producer].produced;
+    let produced = Scan::new(&sources.history.producers[producer].produced);
     let acknowledged = &sources.notes.acknowledgements[producer];
     let mut timeline = Timeline::until(sources.history.now);
     // Most waits are short, and are only counted.
     let mut short = vec![0; 1 << DIGIT];
     let mut waits = Vec::new();
-    let mut sends = produced.range(0..produced.len()).peekable();
-    let mut end = 0;
     for (read, batch) in acknowledged.iter().enumerate() {
         if read.is_multiple_of(pause::ITEMS) {
             pause().await;
         }
-        let mut value = batch.first;
-        // A batch usually continues where the last one ended.
-        if value != end {
-            sends = produced
-                .range(produced.index_above(value as i64, 0..produced.len())..produced.len())
-                .peekable();
-        }
-        end = value + batch.count;
-        while value < end
-            && let Some(&(sent, count)) = sends.peek()
-        {
-            let next = end.min(count.unsigned_abs());
-            let wait = batch.time.since(sent);
-            timeline.note(sent, batch.time);
-            match wait.0 < 1 << DIGIT {
-                true => short[wait.0 as usize] += next - value,
-                false => waits.push((wait, next - value)),
+        let values = batch.first..batch.first + batch.count;
+        for wait in Wait::of_writes(&produced, batch.partition, values, batch.time) {
+            timeline.note(wait.since, wait.until);
+            match short.get_mut(wait.length().0.min(1 << DIGIT) as usize) {
+                Some(count) => *count += wait.records,
+                None => waits.push((wait.length(), wait.records)),
             }
-            sends.next_if(|_| count.unsigned_abs() <= end);
-            value = next;
         }
     }
     waits.extend((0..).map(Micros).zip(short).filter(|(_, count)| *count > 0));

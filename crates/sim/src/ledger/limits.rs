@@ -8,6 +8,7 @@ use super::{Answer, DELAY, Interval, Ledger, Outages, clipped, total};
 use crate::Run;
 use crate::history::GroupHistory;
 use crate::pause::{self, pause};
+use crate::recording::series::Scan;
 use crate::schedule::{ClientLimit, LimitMeasure};
 
 /// Two outages with no more than this between them are one: a record got through by chance.
@@ -202,7 +203,8 @@ impl Overdue {
 /// A record that failed exceeds every limit. One that is pending counts with its wait so far.
 async fn latency(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger {
     let (index, now) = (usize::from(limit.of), run.now());
-    let (producer, produced) = (&ledger.producers[index], &run.history().producers[index].produced);
+    let producer = &ledger.producers[index];
+    let produced = &Scan::new(&run.history().producers[index].produced);
     let (figure, allowed) = match limit.measure {
         LimitMeasure::P99Latency => (producer.latency.p99, producer.counts.produced / 100),
         _ => (producer.latency.max, 0),
@@ -210,7 +212,7 @@ async fn latency(run: &Run, ledger: &Ledger, limit: ClientLimit) -> LimitLedger 
     let parts = vec![Vec::new(); run.history().partitions.len() + 1];
     let mut overdue = Overdue { limit, records: 0, peak: None, parts };
     let is_long = |wait: &Wait| wait.length().0 >= limit.too_much();
-    // Each batch takes a search here, so most runs are better off without.
+    // Most runs have no batch that waited so long.
     let batches = run.recorder.notes.acknowledgements[index].iter();
     let batches = batches.take_while(|_| producer.latency.max.0 >= limit.too_much());
     for (read, batch) in batches.enumerate() {

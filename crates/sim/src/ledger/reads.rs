@@ -7,7 +7,7 @@ use super::unread::{self, Standstill};
 use super::{DELAY, Interval, Sources, Supply, merged, without};
 use crate::pause::{self, pause};
 use crate::recording::history::{GroupHistory, GroupPartition, History, PartitionHistory};
-use crate::recording::series::Series;
+use crate::recording::series::{Scan, Series};
 use crate::recording::trace::{Trace, TraceEvent};
 use crate::recording::value_runs::ValueRuns;
 use crate::run::Run;
@@ -122,7 +122,8 @@ impl Readers<'_> {
             let first = spec.group().and(positions.first_point());
             let start = first.map_or(self.start_in(partition), |(_, offset)| offset);
             let stable = history.last_stable(id).filter(|_| reads_committed);
-            cursors[usize::from(id.0)] = Some(Cursor { positions, start, stable });
+            cursors[usize::from(id.0)] =
+                Some(Cursor { positions: Scan::new(positions), start, stable });
         }
         let chosen = self.specs().map(|spec| chosen_wait(&spec.config)).max().unwrap_or_default();
         let reader = Reader {

@@ -6,6 +6,7 @@ use super::outages::{Outages, UsualWait, clipped, without};
 use super::pieces::AnsweredRange;
 use super::{Answer, DELAY, Detail, Interval, Sources, Timeline, merged};
 use crate::pause::{self, pause};
+use crate::recording::series::Scan;
 use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Micros, PartitionId, Time};
 
@@ -127,7 +128,7 @@ impl Writer<'_> {
         if self.sources.detail == Detail::Unusual {
             return Timeline::default();
         }
-        let produced = &history.producers[self.producer].produced;
+        let produced = &Scan::new(&history.producers[self.producer].produced);
         let mut timeline = Timeline::until(history.now);
         for (first, end, response) in self.responses {
             if response.answer == Answer::Acknowledged {
@@ -146,7 +147,7 @@ impl Writer<'_> {
 
     /// The outages that are more than slowness, and how long the records waited.
     pub(super) async fn delays(&self, all: &Outages) -> (Outages, Delays) {
-        let produced = &self.sources.history.producers[self.producer].produced;
+        let produced = &Scan::new(&self.sources.history.producers[self.producer].produced);
         let mut first_waits = self.notes().iter().flat_map(|batch| {
             Wait::of_writes(
                 produced,

@@ -1,5 +1,9 @@
 //! Step lines: values over time, about four bytes a point.
 
+mod scan;
+
+pub(crate) use scan::Scan;
+
 use crate::recording::chunks::Chunks;
 use core::ops::Range;
 use highwater_protocol::hint::likely;
