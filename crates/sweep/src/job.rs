@@ -12,7 +12,7 @@ use highwater_scenario::literal::{Duration, TimeUnit};
 use highwater_scenario::{Plan, parse, vary};
 use highwater_sim::ledger::harms::Kind;
 use highwater_sim::pause::pause;
-use highwater_sim::{Action, Run};
+use highwater_sim::{Action, Recording, Run};
 use highwater_trials::slices;
 use highwater_words::Lang;
 use serde::{Deserialize, Serialize};
@@ -28,7 +28,7 @@ const AFTER_WRITE: Micros = Micros(100);
 const AIM_MAX: Micros = Micros::from_secs(2);
 /// A run lasts so much longer than a script without a `run` line does.
 const AFTERMATH: Micros = Micros::from_secs(15);
-/// A run that isn't over is run again, and at least so much longer. That outlasts the default
+/// A run that isn't over goes on for at least so much longer. That outlasts the default
 /// `delivery.timeout.ms`.
 const EXTENSION: Micros = Micros::from_secs(130);
 const EXTENSIONS_MAX: u64 = 3;
@@ -55,20 +55,31 @@ impl Job {
         self.result(lang).await.unwrap_or_else(|cell| cell)
     }
 
-    /// The scripts that it runs, before any is lengthened.
+    /// The scripts of its runs, each as long as it turns out to be.
     pub async fn scripts(&self, lang: Lang) -> Vec<String> {
-        self.tries(lang).await.map(|tries| tries.scripts).unwrap_or_default()
+        let mut all = Vec::new();
+        for script in self.tries(lang).await.map(|tries| tries.scripts).unwrap_or_default() {
+            all.extend(self.until_over(script, lang).await.map(|it| it.script.clone()));
+        }
+        all
+    }
+
+    async fn until_over(&self, script: String, lang: Lang) -> Result<Rc<Analysis>, Cell> {
+        let mut analysis = analysed(script, None, lang).await?;
+        for _ in 0..self.failure.as_ref().map_or(0, |_| EXTENSIONS_MAX) {
+            let Some(end) = later_end(&analysis) else { break };
+            let (script, run) = (edit::set_end(&analysis.script, end), Rc::clone(&analysis.run));
+            drop(analysis);
+            analysis = analysed(script, Rc::into_inner(run), lang).await?;
+        }
+        Ok(analysis)
     }
 
     async fn result(&self, lang: Lang) -> Result<Cell, Cell> {
         let Tries { scripts, is_complete } = self.tries(lang).await?;
         let mut all = Vec::new();
         for script in scripts {
-            let mut analysis = analysed(script, lang).await?;
-            for _ in 0..self.failure.as_ref().map_or(0, |_| EXTENSIONS_MAX) {
-                let Some(end) = later_end(&analysis) else { break };
-                analysis = analysed(edit::set_end(&analysis.script, end), lang).await?;
-            }
+            let analysis = self.until_over(script, lang).await?;
             all.push(Seen::new(&analysis, self.failure.as_ref()));
             pause().await;
         }
@@ -181,9 +192,12 @@ fn later(text: &str, shift: Micros) -> String {
     edit::replace(text, &mut changes)
 }
 
-async fn analysed(script: String, lang: Lang) -> Result<Rc<Analysis>, Cell> {
+/// It goes on from the end of `shorter`, if that is how its run begins.
+async fn analysed(script: String, shorter: Option<Run>, lang: Lang) -> Result<Rc<Analysis>, Cell> {
     let plan = planned(&script, lang).map_err(Cell::CannotRun)?;
-    let run = slices::recorded(plan.schedule.clone()).await;
+    let new = || Run::recording(plan.schedule.clone(), Recording::History).without_snapshots();
+    let run = shorter.and_then(|run| run.lengthened(&plan.schedule)).unwrap_or_else(new);
+    let run = slices::finished(run).await;
     if run.is_cut_short() {
         return Err(Cell::CannotRun(highwater_words::sweep(lang).too_long.to_owned()));
     }

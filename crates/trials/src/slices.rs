@@ -12,7 +12,10 @@ const EVENTS: u64 = 4_000;
 
 /// Runs a schedule to its end, with its history.
 pub async fn recorded(schedule: Schedule) -> Run {
-    let mut run = Run::recording(schedule, Recording::History);
+    finished(Run::recording(schedule, Recording::History)).await
+}
+
+pub async fn finished(mut run: Run) -> Run {
     while run.advance(EVENTS) == Progress::More {
         pause().await;
     }

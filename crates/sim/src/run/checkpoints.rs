@@ -59,6 +59,18 @@ impl Checkpoints {
     }
 }
 
+impl Run {
+    /// This run, ready to go on until the end of a schedule that only lasts longer.
+    pub fn lengthened(mut self, longer: &Schedule) -> Option<Run> {
+        let own = self.schedule().as_written();
+        if own.first_difference(longer) < own.end || own.actions != longer.actions {
+            return None;
+        }
+        (self.layout.schedule.end, self.done) = (longer.end, false);
+        Some(self)
+    }
+}
+
 impl Schedule {
     /// Before this instant, the runs of two schedules are the same.
     pub fn first_difference(&self, other: &Schedule) -> Time {
