@@ -246,6 +246,10 @@ impl Seen {
 }
 
 impl Ran {
+    pub(crate) fn has_loss_within_limits(&self) -> bool {
+        self.result.lost > 0 && self.tried.limits > 0 && self.tried.failed_limits.is_empty()
+    }
+
     /// `all` isn't empty.
     pub(crate) fn worst_of(
         mut all: Vec<Seen>,

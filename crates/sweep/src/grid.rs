@@ -1,6 +1,6 @@
 //! The words around the cells: headings, and what was tried.
 
-use crate::cell::Cell;
+use crate::cell::{Cell, Ran};
 use crate::design::{self, letter, planned};
 use crate::job::SHIFTS;
 use crate::table::{FAILURE, Table};
@@ -33,9 +33,13 @@ impl Table {
         let cells = self.reading_order().into_iter().map(shown).collect();
         let mut grid = Grid { cells, ..frame.clone() };
         if self.has_failures() && self.cells.iter().all(Option::is_some) {
-            let runs = self.cells.iter().flatten().filter_map(Cell::ran).map(|it| it.tried.runs);
-            let tried = highwater_words::sweep(self.lang).runs(&count(runs.sum::<u32>()));
-            grid.notes.push(tried);
+            let t = highwater_words::sweep(self.lang);
+            let mut ran = self.cells.iter().flatten().filter_map(Cell::ran);
+            grid.notes.push(t.runs(&count(ran.clone().map(|it| it.tried.runs).sum::<u32>())));
+            // The recording `ts1` lost more records than any seed.
+            if ran.any(Ran::has_loss_within_limits) {
+                grid.notes.push(t.loss_within_limits.to_owned());
+            }
             grid.headline = self.headline();
         }
         grid

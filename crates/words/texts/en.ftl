@@ -1015,6 +1015,7 @@ sweep-no-topic = no topic to write to
 sweep-worst-of = The worst of { $runs } runs.
 sweep-method = Each cell is the worst of { $tries } instants and seeds, for each broker or zone that differs. Failures last 60 s unless they say otherwise.
 sweep-runs = { $runs } runs were tried. Other failures or instants can do more harm.
+sweep-loss-within-limits = Some cells lost records within your limits. Real Kafka can lose more than any of these runs.
 sweep-no-consumer = { $designs }: no consumer, so reads weren't tested.
 sweep-steady = { $designs }: producers write without a break here, at 10 records a second if they have no rate.
 sweep-zoneless-controllers = { $designs }: some controllers are in no zone, so they keep power when a zone loses it.

@@ -866,6 +866,7 @@ sweep-no-topic = 没有可写入的主题
 sweep-worst-of = 这是 { $runs } 次运行中最差的一次。
 sweep-method = 每格是 { $tries } 组时刻和随机种子中最差的结果，情况不同的 broker 和可用区各试一遍。除非另有说明，故障持续 60 s。
 sweep-runs = 共尝试了 { $runs } 次运行。其他故障或时刻可能造成更大的损害。
+sweep-loss-within-limits = 有些格丢失了消息，但没有超出你的上限。真实的 Kafka 可能比这些运行丢失得更多。
 sweep-no-consumer = { $designs }：没有消费者，所以没有测试读取。
 sweep-steady = { $designs }：生产者在这里持续写入；没有设定速率的每秒写入 10 条消息。
 sweep-zoneless-controllers = { $designs }：有些控制器不属于任何可用区，所以可用区断电不影响它们。

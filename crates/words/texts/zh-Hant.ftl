@@ -866,6 +866,7 @@ sweep-no-topic = 沒有可寫入的 topic
 sweep-worst-of = 這是 { $runs } 次執行中最差的一次。
 sweep-method = 每格是 { $tries } 組時刻和隨機種子中最差的結果，情況不同的 broker 和可用區各試一遍。除非另有說明，故障持續 60 s。
 sweep-runs = 共嘗試了 { $runs } 次執行。其他故障或時刻可能造成更大的損害。
+sweep-loss-within-limits = 有些格遺失了訊息，但沒有超出你的上限。真實的 Kafka 可能比這些執行遺失得更多。
 sweep-no-consumer = { $designs }：沒有消費者，所以沒有測試讀取。
 sweep-steady = { $designs }：生產者在這裡持續寫入；沒有設定速率的每秒寫入 10 筆訊息。
 sweep-zoneless-controllers = { $designs }：有些控制器不屬於任何可用區，所以可用區斷電不影響它們。

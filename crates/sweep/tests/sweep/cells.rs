@@ -204,3 +204,16 @@ fn two_outages_are_not_told_as_one() {
         no writes for 11 s in all, at most 6 s at a time"#]]
     .assert_eq(&words(&table)[2..].join("\n"));
 }
+
+#[test]
+fn a_loss_within_the_limits_says_that_kafka_can_lose_more() {
+    let warns = |acks: &str, limit: &str| {
+        let design = format!("{}{limit}\n", ZONES.replace("acks=all", acks));
+        let notes = finished("failure=leader-hang", &[&design], &[]).grid().notes;
+        notes.iter().any(|note| note.contains("Real Kafka can lose more"))
+    };
+    assert!(warns("acks=1", "expect records lost < 900"));
+    assert!(!warns("acks=1", "expect records lost = 0"));
+    assert!(!warns("acks=1", ""));
+    assert!(!warns("acks=all", "expect records lost < 900"));
+}
