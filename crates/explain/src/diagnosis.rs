@@ -31,7 +31,7 @@ use highwater_sim::ledger::harms::{Harm, Kind, Owner};
 use highwater_sim::waits::{WaitKind, Waiter};
 use highwater_sim::{Action, ActionKind};
 
-use self::rows::{Row, Shown, Waited, largest, longest_wait};
+use self::rows::{Row, Shown, Waited, largest, main_wait};
 use crate::Assessment;
 use crate::causes::Faults;
 use crate::why::{
@@ -186,7 +186,7 @@ impl Diagnosis {
     }
 }
 
-/// The longest wait of a harm's rows, if that is the harm's reason.
+/// The main wait of a harm's rows, if that is the harm's reason.
 pub(crate) fn leading_wait<'a>(
     kind: Kind,
     rows: &'a [Row],
@@ -195,7 +195,7 @@ pub(crate) fn leading_wait<'a>(
     // A wait explains only the records that were harmed meanwhile.
     let records = largest(rows).filter(|_| matches!(kind, Kind::Failed | Kind::Lost));
     let then = rows.iter().filter(|row| records.is_none_or(|records| row.meets(records)));
-    let longest = longest_wait(then)?;
+    let longest = main_wait(then)?;
     let waited = longest.waited().filter(|waited| waited.block.is_known())?;
     let Some(first) = causes.first() else { return kind.is_wait().then_some(waited) };
     let stage = first.stage.as_ref().map(|stage| stage.kind);

@@ -152,3 +152,14 @@ fn each_harm_that_a_client_can_see_has_its_words() {
         assert_ne!(highwater_words::by_kind::saw(Lang::En, kind.name(), "2"), "", "{kind:?}");
     }
 }
+
+#[test]
+fn the_reason_is_the_rule_that_took_most_time_whichever_brokers_it_was_about() {
+    // Broker 3 is waited for longer than any one restart, but not as long as both.
+    let script = "brokers 1..3\ntopic orders replicas=[1,2,3] min.insync.replicas=2
+producer web acks=all rate=2/s\nseed 3\nat 11.331s crash broker 3 for 75s
+at 26.331s roll brokers 1..2 wait=15s\nrun 120s";
+    let diagnosed = Diagnosed::new(&finished(script));
+    let reason = Verdict::new(&diagnosed, Lang::En).story().reason.clone();
+    assert!(reason.contains("min.insync.replicas"), "{reason}");
+}

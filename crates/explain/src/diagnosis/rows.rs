@@ -22,7 +22,7 @@ use crate::why::{Fault, Reason, Stage, StageKind, Subject, What};
 /// An answer shows so many rows, and sums the others. Faults get more room.
 const SHOWN_MAX: usize = 6;
 const WITH_FAULTS_MAX: usize = 10;
-/// A wait is short if it takes less than these parts of all waits, and of the longest.
+/// A wait is short if it takes less than these parts of all waits, and of the main one.
 const SHORT_PARTS: (u64, u64) = (10, 4);
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -110,11 +110,15 @@ impl Row {
     }
 }
 
-/// The longest wait among some rows. Of equal ones, the first.
-pub fn longest_wait<'a>(
-    rows: impl IntoIterator<Item = &'a Row, IntoIter: DoubleEndedIterator>,
-) -> Option<&'a Row> {
-    rows.into_iter().filter(|row| row.waited().is_some()).rev().max_by_key(|row| row.length())
+/// The longest wait of the rule that took most time, whichever nodes it was about. Of equal ones,
+/// the first.
+pub fn main_wait<'a>(rows: impl IntoIterator<Item = &'a Row>) -> Option<&'a Row> {
+    let with_rule = |row: &'a Row| Some((row, row.waited()?.block.by.without_nodes()));
+    let waits = Vec::from_iter(rows.into_iter().filter_map(with_rule));
+    let time = |rule| waits.iter().filter(|it| it.1 == rule).map(|it| it.0.length().0).sum::<u64>();
+    let rules = order::each_once(waits.iter().map(|it| it.1));
+    let main = rules.into_iter().rev().max_by_key(|rule| time(*rule))?;
+    waits.iter().filter(|it| it.1 == main).map(|it| it.0).rev().max_by_key(|row| row.length())
 }
 
 /// The row with most of a harm's records. Of equal ones, the first.
@@ -131,7 +135,7 @@ impl<'a> Shown<'a> {
         let whole: u64 = rows.iter().map(|row| row.share).sum();
         let waits = rows.iter().filter(|row| row.waited().is_some());
         let waited: u64 = waits.map(|row| row.length().0).sum();
-        let longest = longest_wait(rows).map_or(Micros::ZERO, Row::length);
+        let longest = main_wait(rows).map_or(Micros::ZERO, Row::length);
         let short = (waited / SHORT_PARTS.0).min(longest.0 / SHORT_PARTS.1);
         let least = Micros(short).max(DELAY).min(longest);
         let mut places = Vec::from_iter(0..rows.len());

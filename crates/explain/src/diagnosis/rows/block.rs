@@ -1,5 +1,7 @@
 //! The rule that blocked in one phase, read from that phase's chain of waits.
 
+use std::mem::{Discriminant, discriminant};
+
 use highwater_protocol::{Micros, NodeId, PartitionId, order};
 use highwater_sim::ledger::harms::owner_at;
 use highwater_sim::waits::{Outage, Phase, Wait, WaitKind};
@@ -83,6 +85,21 @@ pub enum Blocker {
         client: NodeId,
     },
     Unknown,
+}
+
+impl Blocker {
+    /// Equal for the same rule and state, whichever nodes they are about.
+    pub(super) fn without_nodes(&self) -> (Discriminant<Blocker>, Option<WaitKind>) {
+        let kind = match self {
+            Blocker::LeaderOut { state, .. }
+            | Blocker::FollowersOut { state, .. }
+            | Blocker::OnlyReplica { state, .. }
+            | Blocker::MemberOut { state, .. } => Some(*state),
+            Blocker::Rule(wait) => Some(wait.kind),
+            _ => None,
+        };
+        (discriminant(self), kind)
+    }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

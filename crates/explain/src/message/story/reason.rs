@@ -8,7 +8,7 @@ use highwater_words::count;
 
 use super::StoryWriter;
 use super::blocks::Place;
-use crate::diagnosis::rows::{Blocker, Row, Until, Waited, largest, longest_wait};
+use crate::diagnosis::rows::{Blocker, Row, Until, Waited, largest, main_wait};
 use crate::diagnosis::{RootCause, Rule, leading_wait};
 use crate::figures::rough_duration;
 use crate::message::families;
@@ -42,7 +42,7 @@ impl StoryWriter<'_> {
         let failure = largest(rows).filter(|_| kind == Kind::Failed).map(|row| self.claim(row));
         let Some(waited) = leading_wait(kind, rows, causes) else {
             let ruling = causes.iter().find_map(|cause| self.ruling(cause));
-            let wait = || Some(self.block(longest_wait(rows)?.waited()?, Place::LineTwo));
+            let wait = || Some(self.block(main_wait(rows)?.waited()?, Place::LineTwo));
             return ruling.or(failure).or_else(wait);
         };
         let consequence = match kind {
@@ -76,9 +76,7 @@ impl StoryWriter<'_> {
             Some(kind) => {
                 self.reason(kind, &rows, &self.why.causes_for(self.diagnosis, kind, subject))
             }
-            None => {
-                longest_wait(&rows).and_then(Row::waited).map(|it| self.block(it, Place::LineTwo))
-            }
+            None => main_wait(&rows).and_then(Row::waited).map(|it| self.block(it, Place::LineTwo)),
         };
         reason.unwrap_or_else(|| self.sentences.nearest(explanation))
     }
