@@ -165,3 +165,21 @@ test("a table that can't be loaded says so, and loads at the next try", async ({
   await use(page, ui.again).click();
   assert.match((await cells(page, 1))[HANG][1], /no writes for 20 s/);
 });
+
+test("on paper, no cell and no note is cut off", async ({ page, url }) => {
+  await twoDesigns(page, url);
+  await use(page, `${ui.sweepCell} >> nth=0`).click();
+  await page.emulateMedia({ media: "print" });
+  for (const [width, height] of [[400, 700], [1040, 500], [1040, 720]]) {
+    await page.setViewportSize({ width, height });
+    const clipped = await page.locator(`${TABLE} table`).evaluate((table) => {
+      const found = [];
+      for (let box = table; box !== document.documentElement; box = box.parentElement) {
+        if (box.scrollWidth > box.clientWidth || box.scrollHeight > box.clientHeight + 1) found.push(box.className || box.tagName);
+      }
+      return found;
+    });
+    assert.deepEqual(clipped, []);
+    assert.ok(await page.locator(`${TABLE} .cells`).getByText("Each cell is the worst").isVisible());
+  }
+});
