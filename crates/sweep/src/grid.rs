@@ -5,6 +5,7 @@ use crate::design::{self, letter, planned};
 use crate::job::SHIFTS;
 use crate::table::{FAILURE, Table};
 use highwater_chart::grid::{Grid, Heading};
+use highwater_protocol::order;
 use highwater_scenario::Plan;
 use highwater_words::count;
 
@@ -121,11 +122,12 @@ impl Table {
         notes.extend(those(design::has_breaks).map(|names| t.steady(&names)));
         notes.extend(those(|plan| plan.schedule.consumers.is_empty()).map(|it| t.no_consumer(&it)));
         notes.extend(those(has_zoneless_controllers).map(|it| t.zoneless_controllers(&it)));
-        let is_bare = |at: &usize| design::limits(&self.sweep.designs[*at]).is_empty();
-        let takers =
-            (1..self.sweep.designs.len()).filter(|at| self.has_limits(*at)).filter(is_bare);
-        let takers = self.listed(takers.map(letter).collect());
-        notes.extend((!takers.is_empty()).then(|| t.limits_taken(&takers)));
+        let limits = Vec::from_iter(self.designs.iter().map(|text| design::limits(text)));
+        for lines in order::each_once(limits.iter().filter(|lines| !lines.is_empty())) {
+            let owners = (0..limits.len()).filter(|at| limits[*at] == *lines).map(letter);
+            let each = Vec::from_iter(lines.lines().map(|it| it.trim_start_matches("expect ")));
+            notes.push(t.limits_of(&self.listed(owners.collect()), &each.join(t.between)));
+        }
         for (index, plan) in plans() {
             let omitted = &plan.schedule.environment.omitted.not_simulated;
             notes.extend(

@@ -31,7 +31,7 @@ pub struct Table {
     pub sweep: Sweep,
     pub lang: Lang,
     /// The designs as their jobs have them.
-    designs: Vec<String>,
+    pub(crate) designs: Vec<String>,
     /// As they were asked for, and then the designs. The first changes fastest.
     pub(crate) axes: Vec<Axis>,
     /// The values of the axis [`FAILURE`], if there is one.

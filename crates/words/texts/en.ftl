@@ -1001,7 +1001,8 @@ sweep-clients-down = clients are down too
 sweep-not-over = not over when the run ends
 sweep-limit-fails = fails: { $limit }
 sweep-limits-hold = { $designs } kept your limits in every run.
-sweep-limits-taken = { $designs }: the limits are those of A.
+# $designs, $limits
+sweep-limits-of = Limits of { $designs }: { $limits }.
 sweep-other-runs = other runs: { $harms }
 sweep-untried = some places weren't tried
 sweep-not-applicable = doesn't apply
@@ -1043,6 +1044,7 @@ sweep-limits-fail = Your limits fail in { $count } of { $all } cells.
 sweep-as-first = as { $design }, but { $differences }
 sweep-same = the same as { $design }
 sweep-other-lines = other lines differ
+sweep-and-other-lines = { $differences }, and other changes
 sweep-without = no { $setting }
 sweep-replicas =
     { $count ->

@@ -150,7 +150,9 @@ fn open_scripts(stored: &mut Stored) {
 
 fn open_table(stored: &mut Stored) {
     let table = stored.call("sweep links/table.txt failure=none", 0);
-    for part in ["A · loss.hw: 3 replicas", "B · safe.hw: acks=all", "\nA follower hangs "] {
+    for part in
+        ["A · loss.hw: 3 replicas", "B · safe.hw: as A, but acks=all", "\nA follower hangs "]
+    {
         assert!(table.contains(part), "{part} is missing:\n{table}");
     }
 }

@@ -42,7 +42,7 @@ fn facts(plan: &Plan, lang: Lang) -> Vec<(String, bool)> {
         (highwater_words::page(lang).broker_count(&count(schedule.brokers.len())), false),
         (controllers, false),
         (t.apart(&rough_duration(latency)), latency.0 >= 5_000),
-        (format!("Kafka {major}.{minor}"), false),
+        (format!("Kafka {major}.{minor}"), true),
     ]
 }
 
@@ -89,7 +89,10 @@ pub(crate) fn summary(text: &str, first: Option<(&str, &str)>, lang: Lang) -> St
     let first = first.and_then(|(name, text)| Some((name, read(text).ok()?)));
     let Some((name, (first_facts, first_settings, first))) = first else {
         let told = facts.into_iter().filter(|(_, is_told)| *is_told).map(|(words, _)| words);
-        return Vec::from_iter(told).join(comma);
+        // Every count of records depends on them.
+        let rates = settings.iter().filter(|(key, _)| key == "rate").take(ITEMS_MAX);
+        let rates = rates.map(|(key, value)| format!("{key}={value}"));
+        return Vec::from_iter(told.chain(rates)).join(comma);
     };
     let differs = Vec::from_iter(facts.iter().zip(&first_facts).map(|(own, other)| own != other));
     let added = Vec::from_iter(settings.iter().filter(|it| !first_settings.contains(it)));
@@ -105,13 +108,11 @@ pub(crate) fn summary(text: &str, first: Option<(&str, &str)>, lang: Lang) -> St
     let of_facts = keys.iter().zip(&differs).filter(|it| *it.1).flat_map(|it| it.0.iter().copied());
     let named = Vec::from_iter(of_facts.chain(added.iter().chain(&gone).map(|(key, _)| &**key)));
     let is_all = skeleton(&text, &named) == skeleton(&first, &named) && items.len() <= ITEMS_MAX;
-    if items.len() > ITEMS_MAX {
-        items.splice(ITEMS_MAX.., ["…".to_owned()]);
-    }
+    items.truncate(ITEMS_MAX);
     match (is_all, items.is_empty()) {
         (true, true) => t.same(name),
         (true, false) => t.as_first(name, &items.join(comma)),
         (false, true) => t.other_lines.to_owned(),
-        (false, false) => items.join(comma),
+        (false, false) => t.and_other_lines(&t.as_first(name, &items.join(comma))),
     }
 }

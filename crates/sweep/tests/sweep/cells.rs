@@ -217,3 +217,17 @@ fn a_loss_within_the_limits_says_that_kafka_can_lose_more() {
     assert!(!warns("acks=1", ""));
     assert!(!warns("acks=all", "expect records lost < 900"));
 }
+
+#[test]
+fn the_notes_say_which_limits_each_design_has() {
+    let strict = format!("{ZONES}expect records lost = 0\nexpect p99 latency < 1s\n");
+    let lax = format!("{ZONES}expect records lost < 5000\n");
+    let notes = finished("failure=none", &[&strict, &lax, ZONES], &[]).grid().notes;
+    assert_eq!(
+        Vec::from_iter(notes.iter().filter(|note| note.starts_with("Limits"))),
+        [
+            "Limits of A and C: acknowledged records lost = 0; p99 latency < 1s.",
+            "Limits of B: acknowledged records lost < 5000."
+        ]
+    );
+}

@@ -16,26 +16,24 @@ fn a_heading_names_what_differs() {
         ("[1,2,3] min.insync.replicas=2", "[1,2] unclean.leader.election.enable=true"),
         ("rack=c", "rack=b"),
         ("acks=all", "acks=7"),
-        (
-            "web acks=all rate=5/s",
-            "web topic=orders\ntopic logs replicas=[1]\nproducer agent topic=logs",
-        ),
+        ("web acks=all rate=5/s", "web topic=orders\ntopic t replicas=[1]\nproducer agent topic=t"),
     ];
     let others = changes.map(|(old, new)| ZONES.replace(old, new));
     let designs = Vec::from_iter([ZONES].into_iter().chain(others.iter().map(String::as_str)));
     let columns = planned("failure", &designs, &[]).unwrap().grid().columns;
-    let lines = Vec::from_iter(columns.iter().map(|it| format!("{}: {}", it.name, it.detail)));
+    let lines = Vec::from_iter(columns.iter().map(|it| format!("{}: {}\n", it.name, it.detail)));
     expect![[r#"
-        A: 3 replicas, minimum 2, acks=all, 3 zones
+        A: 3 replicas, minimum 2, acks=all, 3 zones, Kafka 4.3, rate=5/s
         B: the same as A
         C: as A, but acks=1
         D: as A, but linger.ms=9, rate=10/s
         E: other lines differ
         F: as A, but 2 replicas, minimum 1, unclean elections
-        G: 2 zones
+        G: as A, but 2 zones, and other changes
         H: `acks` must be `all`, `1` or `0`, not `7`
-        I: 3/1 replicas, minimum 2/1, topic=orders, rate=10/s, topic=logs"#]]
-    .assert_eq(&lines.join("\n"));
+        I: as A, but 3/1 replicas, minimum 2/1, topic=orders, rate=10/s, topic=t, and other changes
+    "#]]
+    .assert_eq(&lines.concat());
 }
 
 #[test]
