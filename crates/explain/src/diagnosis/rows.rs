@@ -22,7 +22,7 @@ use crate::why::{Fault, Reason, Stage, StageKind, Subject, What};
 /// An answer shows so many rows, and sums the others. Faults get more room.
 const SHOWN_MAX: usize = 6;
 const WITH_FAULTS_MAX: usize = 10;
-/// A wait is short if it takes less than these parts of all waits, and of the main one.
+/// A wait is short if it takes less than these parts of all waits, and of the longest.
 const SHORT_PARTS: (u64, u64) = (10, 4);
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -133,9 +133,9 @@ impl<'a> Shown<'a> {
 
     pub fn of(rows: &'a [Row]) -> Shown<'a> {
         let whole: u64 = rows.iter().map(|row| row.share).sum();
-        let waits = rows.iter().filter(|row| row.waited().is_some());
-        let waited: u64 = waits.map(|row| row.length().0).sum();
-        let longest = main_wait(rows).map_or(Micros::ZERO, Row::length);
+        let waits = rows.iter().filter(|row| row.waited().is_some()).map(Row::length);
+        let waited: u64 = waits.clone().map(|length| length.0).sum();
+        let longest = waits.max().unwrap_or(Micros::ZERO);
         let short = (waited / SHORT_PARTS.0).min(longest.0 / SHORT_PARTS.1);
         let least = Micros(short).max(DELAY).min(longest);
         let mut places = Vec::from_iter(0..rows.len());
