@@ -1,6 +1,6 @@
 //! The words around the cells: headings, and what was tried.
 
-use crate::cell::{Cell, Ran};
+use crate::cell::Ran;
 use crate::design::{self, letter, planned};
 use crate::job::SHIFTS;
 use crate::table::{FAILURE, Table};
@@ -35,10 +35,9 @@ impl Table {
         let mut grid = Grid { cells, ..frame.clone() };
         if self.has_failures() && self.cells.iter().all(Option::is_some) {
             let t = highwater_words::sweep(self.lang);
-            let mut ran = self.cells.iter().flatten().filter_map(Cell::ran);
-            grid.notes.push(t.runs(&count(ran.clone().map(|it| it.tried.runs).sum::<u32>())));
+            grid.notes.push(t.runs(&count(self.ran().map(|it| it.tried.runs).sum::<u32>())));
             // The recording `ts1` lost more records than any seed.
-            if ran.any(Ran::has_loss_within_limits) {
+            if self.ran().any(Ran::has_loss_within_limits) {
                 grid.notes.push(t.loss_within_limits.to_owned());
             }
             grid.headline = self.headline();

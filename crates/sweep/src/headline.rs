@@ -68,8 +68,7 @@ impl Table {
         if !losses.is_empty() {
             bad.push(losses.join(t.between) + message::texts(self.lang).full_stop);
         }
-        let ran = self.cells.iter().flatten().filter_map(Cell::ran);
-        let limited = ran.filter(|ran| ran.tried.limits > 0);
+        let limited = self.ran().filter(|ran| ran.tried.limits > 0);
         match (
             limited.clone().filter(|it| !it.tried.failed_limits.is_empty()).count(),
             limited.count(),

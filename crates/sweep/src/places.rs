@@ -51,8 +51,7 @@ pub(crate) fn places<'a>(
         while let Some(actions) = open.pop() {
             let Some(node) = first_open(&actions) else {
                 // Without `leader`, the partition that led here makes no difference.
-                if !seen.contains(&actions) {
-                    seen.push(actions.clone());
+                if is_first(&mut seen, actions.clone()) {
                     all.push(Place { actions, partition });
                 }
                 continue;

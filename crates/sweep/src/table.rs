@@ -1,6 +1,6 @@
 //! The cells of a table, and the job behind each.
 
-use crate::cell::Cell;
+use crate::cell::{Cell, Ran};
 use crate::design;
 use crate::failure::Failure;
 use crate::job::Job;
@@ -168,10 +168,14 @@ impl Table {
         })
     }
 
+    /// The cells that have a run.
+    pub(crate) fn ran(&self) -> impl Iterator<Item = &Ran> + Clone {
+        self.cells.iter().flatten().filter_map(Cell::ran)
+    }
+
     /// Whether a limit fails in some cell.
     pub fn breaks_limits(&self) -> bool {
-        let mut ran = self.cells.iter().flatten().filter_map(Cell::ran);
-        ran.any(|ran| !ran.tried.failed_limits.is_empty())
+        self.ran().any(|ran| !ran.tried.failed_limits.is_empty())
     }
 
     pub(crate) fn has_limits(&self, design: usize) -> bool {
