@@ -25,7 +25,7 @@ function behind(opener, controls) {
 
 const shareForm = (form) => `.dropdown ${entry(form)}`;
 const { usualForm, otherForms } = behind(by("share-menu"), { usualForm: shareForm, otherForms: entry("formats") });
-const { rareForm } = behind(otherForms, { rareForm: shareForm });
+const { rareForm } = behind(otherForms, { rareForm: (form) => `${by("formats")} ${entry(form)}` });
 
 export const ui = {
   // The header
@@ -38,6 +38,7 @@ export const ui = {
     example: (id) => `[data-preset="${id}"]`,
     restoreExample: `.presets ${by("reset")}`,
     anyExample: "[data-preset]",
+    exampleGroup: ".presets summary",
     foundExample: (id) => `[data-preset="${id}"][data-found]`,
     foundLesson: "[data-lesson]",
     ownScript: "[data-own]",
@@ -62,6 +63,8 @@ export const ui = {
   tourGo: by("tour-go"),
   tourBack: by("tour-back"),
   changeIt: by("change-it"),
+  present: by("present"),
+  toPrepared: by("to-prepared"),
   noteMark: by("note-mark"),
   noteText: ".stops[data-editable]",
 
@@ -69,6 +72,7 @@ export const ui = {
   crashLeader: by("crash-leader"),
   cure: by("cure"),
   cureAsk: by("cure-ask"),
+  harden: by("harden"),
   whyWorst: by("why-worst"),
   revert: by("revert"),
   everyStep: by("every-step"),

@@ -83,3 +83,14 @@ test("a sandbox says what is wrong with its script or its settings", async ({ pa
     await sandbox.locator("#verdict", { hasText: said }).waitFor();
   }
 });
+
+test("a sandbox keeps its ticks through a reload, until the reader clears them", async ({ page, site }) => {
+  const sandbox = await open(page, site);
+  await find.named(sandbox, "Crash: broker 1").click();
+  const done = sandbox.locator("li.done");
+  await done.waitFor();
+  await page.reload();
+  await done.getByText("broker 2, the first eligible replica").waitFor();
+  await find.named(sandbox, "Clear the ticks").click();
+  assert.deepEqual([await done.count(), await page.evaluate(() => localStorage.length)], [0, 0]);
+});

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { by, find, reach, ui, use } from "../controls.mjs";
 import { test } from "../harness.mjs";
-import { editor, fitsAcross, open, script, uncovered, write } from "../page.mjs";
+import { editor, fitsAcross, open, ready, script, uncovered, write } from "../page.mjs";
 
 test("a new reader finds the lessons and finishes the first one", async ({ page, url }) => {
   await open(page, url);
@@ -20,8 +20,6 @@ test("a new reader finds the lessons and finishes the first one", async ({ page,
   await lesson.getByRole("heading", { name: "Add a replica" }).waitFor();
   await use(page, ui.hint).click();
   assert.equal(await lesson.locator(".hints li").count(), 1);
-  await use(page, ui.unfold).click();
-  await page.waitForSelector(ui.unfold, { state: "detached" });
   const start = await script(page);
   await write(page, start.replace("[1,2,3]\n", "[1,2,3,4]\n"));
   await page.waitForSelector(`${by("lesson")}[data-finished="true"]`);
@@ -237,3 +235,26 @@ test("an author opens a lesson, and hands it out as a link", async ({ page, newP
   await use(other, ui.nextStep).click();
   assert.match(await script(other), /^# Mine/);
 });
+
+for (const [width, height] of [[1280, 720], [390, 844]]) {
+  test(`a hint and the result come into view at ${width}x${height}, and more clicks on Hint do nothing`, async ({ page, url }) => {
+    await page.setViewportSize({ width, height });
+    for (const lesson of [1, 10, 14]) {
+      await open(page, `${url}?${lesson}#lesson=${lesson}&step=2`);
+      await page.waitForSelector(ui.hint);
+      await editor(page);
+      const start = await script(page);
+      for (let count = 1; (await page.getAttribute(ui.hint, "aria-disabled")) === null; count += 1) {
+        await use(page, ui.hint).click();
+        await page.waitForSelector(`.hints li:nth-child(${count})`);
+        await uncovered(page, `.hints li:nth-child(${count})`);
+      }
+      await page.click(ui.hint, { force: true, clickCount: 3 });
+      await ready(page);
+      assert.equal(await script(page), start);
+      await use(page, ui.solve).click();
+      await page.waitForSelector(".result .right");
+      await uncovered(page, ".result .right");
+    }
+  });
+}

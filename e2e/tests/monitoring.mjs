@@ -15,5 +15,8 @@ test("guarantees are listed by name, as on the command line", async ({ page, url
   const told = page.locator("[data-promise]");
   assert.deepEqual((await told.evaluateAll((all) => all.map((e) => e.dataset.promise))).sort(), ids);
   assert.equal(await summary.getAttribute("data-broken"), "0");
+  assert.ok(!(await told.first().isVisible()));
+  await summary.click();
+  await told.first().waitFor();
   assert.match(await told.first().textContent(), /With acks=0 or acks=1, .* Lost here: 4 records/);
 });

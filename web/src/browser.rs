@@ -12,6 +12,7 @@ pub(crate) mod lessons;
 pub(crate) mod picture;
 pub(crate) mod single;
 pub(crate) mod storage;
+pub(crate) mod sweeps;
 pub(crate) mod texts;
 pub(crate) mod visibility;
 

@@ -40,6 +40,8 @@ pub struct Extras<'a> {
     pub graphs: &'a [GraphKind],
     /// Whether those follow the time axis of the main charts, as on a page that scrolls to them.
     pub scrolls: bool,
+    /// Whether no lanes and no story stand beside it, so that the row of faults has elections too.
+    pub is_presented: bool,
     pub ghost: Option<Ghost<'a>>,
     /// The time of day at an instant, in the replay of an incident.
     pub wall: Option<&'a dyn Fn(Time) -> Time>,
@@ -124,6 +126,21 @@ impl Chart {
     pub fn so_far(run: &Run, options: &Options) -> Chart {
         let extras = Extras { fits: true, ..Extras::default() };
         frame(run, &Account::default(), options, &mut Cache::default(), extras).lay_out().0
+    }
+
+    /// The same for an audience, which must not learn what comes after `now`.
+    pub fn presented(
+        run: &Run,
+        now: Time,
+        options: &Options,
+        cache: &mut Cache,
+    ) -> (Chart, Overlay) {
+        let extras =
+            Extras { fits: true, has_clock: true, is_presented: true, ..Extras::default() };
+        let account = Account::default();
+        let mut frame = frame(run, &account, options, cache, extras);
+        frame.end = frame.end.min(now);
+        frame.lay_out()
     }
 }
 

@@ -59,6 +59,8 @@ pub struct ClusterPicture {
     lang: Lang,
     parts: Parts,
     has_controls: bool,
+    /// Whether "Crash" and "Start" are its only buttons.
+    is_presented: bool,
     form: Form,
     /// The partitions whose logs are drawn. `partition` is always among them.
     logs: Vec<Facts>,
@@ -82,6 +84,7 @@ impl ClusterPicture {
             lang,
             parts: Parts::ALL,
             has_controls: false,
+            is_presented: false,
             form,
             logs: shown.into_iter().map(|own| Facts::new(run, ledger, own)).collect(),
             cast: Cast::new(run, ledger, own, has_several),
@@ -116,9 +119,17 @@ impl ClusterPicture {
         ClusterPicture { has_controls, ..self }
     }
 
+    /// The same for an audience, which must not learn what comes next.
+    #[must_use]
+    pub fn presented(self) -> ClusterPicture {
+        let has_controls = matches!(self.form, Form::Replicas);
+        let parts = self.parts.without(Part::Future);
+        ClusterPicture { parts, has_controls, is_presented: true, point: None, ..self }
+    }
+
     /// With chosen parts, only the brokers have buttons.
     fn has_all_controls(&self) -> bool {
-        self.has_controls && self.parts.has(Part::Details)
+        self.has_controls && self.parts.has(Part::Details) && !self.is_presented
     }
 
     /// Whether a run has several partitions, beside those of Kafka's own topics.

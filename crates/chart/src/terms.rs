@@ -72,6 +72,7 @@ terms! {
     Lost: .lost_meaning, .acks_anchor;
     Unflushed: .unflushed_meaning;
     Diverged: .diverged_meaning, .truncation_anchor;
+    Epoch: .epoch_meaning, .truncation_anchor;
     Retry: .retry_meaning;
     Retention: .retention_meaning;
     Transaction: .transaction_meaning;

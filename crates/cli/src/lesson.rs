@@ -59,7 +59,7 @@ fn show(lesson: &Lesson, lang: Lang, paint: Paint, out: &mut impl Write) -> io::
             choices[bet.right] = paint.bold(&format!("{} (right)", choices[bet.right]));
             writeln!(out, "     Question: {} {}", bet.question, choices.join(", "))?;
         }
-        for goal in step.goals(lang) {
+        for goal in step.goals(None, lang) {
             let code = if goal.code.is_empty() { goal.code } else { format!(" ({})", goal.code) };
             writeln!(out, "     Goal: {}{code}", goal.sentence)?;
         }

@@ -1,6 +1,7 @@
 //! Plays a lesson: its goals can be reached, and its questions have the answers that the runs give.
 
 use crate::choices::{choices, listed};
+use crate::kept::{self, Kept};
 use crate::{Code, Fault, Lesson, Markdown, Problem, Step};
 use highwater_protocol::sorted::SortedMap;
 use highwater_report::expect;
@@ -52,7 +53,22 @@ fn check_step(step: &Step) -> Result<Vec<Fault>, Vec<Fault>> {
             problem: Problem::GoalMissed(verdict.found),
         }),
     );
+    faults.extend(wrong_keeps(step));
     Ok(faults)
+}
+
+fn wrong_keeps(step: &Step) -> impl Iterator<Item = Fault> {
+    let lines = (step.goal.lines_before + 1..).zip(step.goal.text.lines());
+    lines.filter_map(|(line, text)| {
+        let kept = kept::named(text)?;
+        let at_start = kept.of(&step.script.text);
+        let problem = match kept {
+            Kept::Lines(start) if at_start.is_empty() => Problem::NothingToKeep(start.to_owned()),
+            _ if at_start != kept.of(&step.solution.text) => Problem::NotKept,
+            _ => return None,
+        };
+        Some(Fault { line, problem })
+    })
 }
 
 /// Runs a script of a lesson to its end.
@@ -99,9 +115,12 @@ fn wrong_answers(step: &Step, plan: &Plan, run: &Run) -> Vec<Fault> {
 /// The goal as expectations of a run of `script`, with their lines in the lesson.
 ///
 /// # Errors
-/// If the goal doesn't fit the script, or has other lines than `expect`.
+/// If the goal doesn't fit the script, or has other lines than `expect` and `keep`.
 fn goals(script: &Code, goal: &Code) -> Result<Vec<Expectation>, Vec<Fault>> {
-    let lines = (goal.lines_before + 1..).zip(goal.text.lines());
+    let expected =
+        goal.text.lines().map(|line| if kept::named(line).is_some() { "" } else { line });
+    let expected = Vec::from_iter(expected).join("\n");
+    let lines = (goal.lines_before + 1..).zip(expected.lines());
     let is_other = |line: &str| !line.trim().is_empty() && !line.trim().starts_with("expect ");
     let others = lines.filter(|(_, text)| is_other(text));
     let others: Vec<Fault> =
@@ -111,7 +130,7 @@ fn goals(script: &Code, goal: &Code) -> Result<Vec<Expectation>, Vec<Fault>> {
     }
     let script = script.text.trim_end();
     let before = script.lines().count() as u32;
-    let compiled = compile(&format!("{script}\n{}", goal.text));
+    let compiled = compile(&format!("{script}\n{expected}"));
     let of_goal =
         |found: &Diagnostic| found.start.line > before && found.severity() == Severity::Error;
     let errors = compiled.diagnostics.into_iter().filter(of_goal).map(|mut found| {

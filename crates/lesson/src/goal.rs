@@ -6,40 +6,12 @@ use highwater_scenario::ast::{Comparison, Content, Expect, Expected, Measure, St
 use highwater_scenario::{Lang, parse};
 use highwater_words::{GoalTexts, texts};
 
-/// One line of a goal.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Goal {
-    /// The line without the word `expect`, as the verdicts of a run name it. Empty for the goal
-    /// that the failures stay.
-    pub code: String,
-    pub sentence: String,
-    measure: Option<Measure>,
-}
-
-impl Goal {
-    pub(crate) fn failures(lang: Lang) -> Goal {
-        let sentence = texts(lang).lesson.failures.to_owned();
-        Goal { code: String::new(), sentence, measure: None }
-    }
-
-    /// What a run gives, in the words of the sentence.
-    pub fn found(&self, observed: &str, lang: Lang) -> String {
-        self.measure.map_or_else(String::new, |measure| shown(measure, observed, lang))
-    }
-}
-
-pub(crate) fn goals(text: &str, lang: Lang) -> Vec<Goal> {
-    let lines = parse(text).0.lines.into_iter();
-    let goal = |expect: Expect| Goal {
-        code: expect.to_string(),
-        sentence: sentence(&expect, lang),
-        measure: Some(expect.measure.value),
-    };
-    let goals = lines.filter_map(|line| match line.content {
-        Content::Statement(Statement::Expect(expect)) => Some(goal(expect)),
+/// What an `expect` line says. `None` for any other line.
+pub(crate) fn expected(line: &str) -> Option<Expect> {
+    match parse(line).0.lines.into_iter().next()?.content {
+        Content::Statement(Statement::Expect(expect)) => Some(expect),
         _ => None,
-    });
-    goals.collect()
+    }
 }
 
 /// A value as readers know it: a leader is a broker.
@@ -54,7 +26,7 @@ pub(crate) fn shown(measure: Measure, value: &str, lang: Lang) -> String {
     }
 }
 
-fn sentence(expect: &Expect, lang: Lang) -> String {
+pub(crate) fn sentence(expect: &Expect, lang: Lang) -> String {
     let x = texts(lang).goal;
     let measure = expect.measure.value;
     let what = name(measure);

@@ -5,6 +5,8 @@
 mod check;
 mod choices;
 mod goal;
+mod judge;
+mod kept;
 mod markdown;
 mod problem;
 mod reader;
@@ -12,14 +14,14 @@ pub mod sandbox;
 
 pub use check::{check, play};
 pub use choices::{Bet, bets};
-pub use goal::Goal;
+pub use judge::Goal;
 pub use markdown::LESSON_MAX;
 pub use markdown::Markdown;
 pub use problem::{Fault, Problem};
 
 use highwater_protocol::Time;
-use highwater_scenario::ast::{Content, Line as ScriptLine, Statement};
-use highwater_scenario::{Lang, is_fence, text};
+use highwater_scenario::presets::fingerprint;
+use highwater_scenario::{is_fence, text};
 use markdown::FENCES;
 use reader::is_question;
 
@@ -43,7 +45,7 @@ pub struct Step {
     /// What the reader chooses from for the script's last question, as written after `=`. If empty,
     /// there are answers that the lesson makes up.
     pub answers: Vec<String>,
-    /// `expect` lines that the reader's script must meet; empty if there is only something to see.
+    /// `expect` and `keep` lines for the reader's script; empty if there is only something to see.
     pub goal: Code,
     pub hints: Vec<Line>,
     pub solution: Code,
@@ -52,32 +54,20 @@ pub struct Step {
 }
 
 impl Step {
-    /// What the reader starts from: without the answers, and with the goal.
+    /// The script to start from, with the goal's `expect` lines.
     pub fn start(&self) -> String {
         self.with_goal(&self.script)
     }
 
-    /// The solution, with the goal that it meets.
+    /// The solution, with the same lines.
     pub fn solved(&self) -> String {
         self.with_goal(&self.solution)
     }
 
-    /// What the reader must reach, line by line, and with the failures of the script to start from:
-    /// leaving them out is no solution.
-    pub fn goals(&self, lang: Lang) -> Vec<Goal> {
-        let mut goals = goal::goals(&self.goal.text, lang);
-        if !goals.is_empty() && self.keeps_failures(&self.script.text).is_some() {
-            goals.push(Goal::failures(lang));
-        }
-        goals
-    }
-
-    /// Whether `script` still has the failures of the script to start from. `None` if it has none,
-    /// or if they may change because the solution has others.
-    pub fn keeps_failures(&self, script: &str) -> Option<bool> {
-        let failures = actions(&self.script.text);
-        let must_stay = !failures.is_empty() && failures == actions(&self.solution.text);
-        must_stay.then(|| failures == actions(script))
+    /// Changes with its title, its script and its goal. Readers' progress is stored under it.
+    pub fn fingerprint(&self) -> u32 {
+        let goal = String::from_iter(self.goal.text.lines().flat_map(|line| [line, "\n"]));
+        fingerprint(&format!("{}\n{}{goal}", self.title, self.script.without_questions()))
     }
 
     /// Whether its script has questions.
@@ -86,8 +76,8 @@ impl Step {
     }
 
     fn with_goal(&self, script: &Code) -> String {
-        let lines = script.text.lines().filter(|line| !is_question(line));
-        lines.chain(self.goal.text.lines()).flat_map(|line| [line, "\n"]).collect()
+        let expected = self.goal.text.lines().filter(|line| kept::named(line).is_none());
+        script.without_questions() + &String::from_iter(expected.flat_map(|line| [line, "\n"]))
     }
 }
 
@@ -98,16 +88,6 @@ pub fn is_lesson(text: &str) -> bool {
     let is_copied =
         lines().next().is_some_and(is_fence) && lines().filter(|l| is_fence(l)).count() <= 2;
     !is_copied && lines().any(|line| FENCES.iter().any(|fence| line.starts_with(fence)))
-}
-
-/// What a script makes happen, a line each.
-fn actions(script: &str) -> Vec<String> {
-    let lines = highwater_scenario::parse(script).0.lines.into_iter();
-    let action = |line: ScriptLine| match line.content {
-        Content::Statement(statement @ Statement::At { .. }) => Some(statement.to_string()),
-        _ => None,
-    };
-    lines.filter_map(action).collect()
 }
 
 /// A block of the lesson.
@@ -121,6 +101,12 @@ pub struct Code {
 impl Code {
     pub fn is_empty(&self) -> bool {
         self.text.trim().is_empty()
+    }
+
+    /// The script as a reader gets it. An `ask` line would give its answer away.
+    pub fn without_questions(&self) -> String {
+        let lines = self.text.lines().filter(|line| !is_question(line));
+        lines.flat_map(|line| [line, "\n"]).collect()
     }
 }
 

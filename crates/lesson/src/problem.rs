@@ -28,8 +28,12 @@ pub enum Problem {
     NoScript,
     NoGoal,
     NoSolution,
-    /// The goal has another line than `expect`.
+    /// The goal has another line than `expect` and `keep`.
     NotExpect,
+    /// A `keep` line names these words, which are no setting and begin no line of the script.
+    NothingToKeep(String),
+    /// The solution changes what a `keep` line names.
+    NotKept,
     /// The script that the reader starts from meets the goal.
     GoalMetAtStart,
     /// The solution doesn't meet this line of the goal; what the run gives.
@@ -82,6 +86,8 @@ impl Problem {
             Problem::NoGoal => (x.no_goal.to_owned(), x.no_goal_help),
             Problem::NoSolution => (x.no_solution.to_owned(), x.no_solution_help),
             Problem::NotExpect => (x.not_expect.to_owned(), x.not_expect_help),
+            Problem::NothingToKeep(words) => (x.nothing_to_keep(words), x.nothing_to_keep_help),
+            Problem::NotKept => (x.not_kept.to_owned(), x.missed_help),
             Problem::GoalMetAtStart => (x.met_at_start.to_owned(), x.met_at_start_help),
             Problem::GoalMissed(found) => (x.missed(found), x.missed_help),
             Problem::NoMeasure => (x.no_measure.to_owned(), x.no_measure_help),

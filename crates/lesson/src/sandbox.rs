@@ -10,6 +10,7 @@ pub use settings::Setting;
 pub use tasks::Task;
 
 use highwater_explain::Analysis;
+use highwater_explain::message::figures::duration;
 use highwater_protocol::{Micros, NodeId, Time};
 use highwater_scenario::Plan;
 use highwater_scenario::edit::figure::until;
@@ -149,6 +150,21 @@ impl Sandbox {
     pub fn start_again(&mut self) {
         self.round = Round::new(&self.start, self.start_time);
         self.tasks.iter_mut().for_each(Task::forget_progress);
+    }
+
+    /// The tasks are open again, too.
+    pub fn forget_tasks(&mut self) {
+        self.tasks.iter_mut().for_each(|task| task.proof = None);
+        self.start_again();
+    }
+
+    /// A sentence, if a partition waits for a timer that takes minutes.
+    pub fn long_wait(&self) -> Option<String> {
+        let run = self.run();
+        let all = run.history().partitions.iter().map(|own| own.partition);
+        let check =
+            run.probe(run.now(), |probe| all.clone().find_map(|id| probe.unclean_election(id)))?;
+        Some(highwater_words::sandbox(self.lang).waits_for_check(&duration(check.length)))
     }
 
     /// What can happen to a broker now. The first is its crash, or its start if it is down.

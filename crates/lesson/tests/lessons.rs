@@ -3,7 +3,9 @@
 
 mod sandbox;
 
-use highwater_lesson::{Lesson, Markdown, check};
+use highwater_explain::Analysis;
+use highwater_lesson::{Lesson, Markdown, Problem, Step, check};
+use highwater_scenario::Lang;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -49,7 +51,7 @@ fn facts(lesson: &Lesson) -> Vec<([String; 3], Vec<String>, usize)> {
         };
         text.lines().map(line).collect()
     };
-    let scripts = |step: &highwater_lesson::Step| {
+    let scripts = |step: &Step| {
         [&step.script, &step.goal, &step.solution].map(|code| without_questions(&code.text))
     };
     lesson
@@ -62,7 +64,7 @@ fn facts(lesson: &Lesson) -> Vec<([String; 3], Vec<String>, usize)> {
 #[test]
 fn lessons_can_be_played_in_every_language() {
     let lessons = documents("lessons", 3);
-    assert_eq!(lessons.len(), 17);
+    assert_eq!(lessons.len(), 18);
     for versions in lessons {
         let read = versions.iter().map(|path| (played(&read(path), path), path));
         let read: Vec<_> = read.collect();
@@ -88,23 +90,73 @@ fn stories_are_told_on_the_examples() {
     }
 }
 
-/// Readers reach a goal by other means than leaving out the failures.
+fn lesson(number: usize) -> Lesson {
+    let path = &documents("lessons", 1)[number - 1][0];
+    Markdown::parse(&read(path)).lesson().expect("it is a lesson")
+}
+
+/// The goals that a script misses.
+fn missed(step: &Step, script: &str) -> Vec<String> {
+    let analysis = Analysis::of_script(script).unwrap_or_else(|| panic!("errors in:\n{script}"));
+    let goals = step.goals(Some((script, &analysis.run)), Lang::En).into_iter();
+    goals.filter(|goal| !goal.is_met).map(|goal| goal.sentence).collect()
+}
+
 #[test]
-fn failures_stay_where_there_are_some() {
-    let step = |number: usize| {
-        let path = &documents("lessons", 1)[number][0];
-        Markdown::parse(&read(path)).lesson().expect("it is a lesson").steps.swap_remove(1)
+fn only_the_goals_of_the_step_count() {
+    let step = &lesson(4).steps[1];
+    assert_eq!(missed(step, &step.solution.text), [""; 0]);
+    assert_eq!(missed(step, &format!("{}expect records lost = 9", step.solution.text)), [""; 0]);
+    let renamed = step.solution.text.replace("orders", "other");
+    assert_eq!(missed(step, &renamed)[..2], missed(step, "broker 1\nrun 30s")[..2]);
+    let run = &Analysis::of_script(&renamed).unwrap().run;
+    assert!(step.goals(Some((&renamed, run)), Lang::En)[0].found.contains("orders"));
+}
+
+/// Each line of the file changes the script that a step starts from.
+#[test]
+fn every_goal_refuses_cheap_answers() {
+    let answers = read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cheap-answers.txt"));
+    let (mut tried, mut accepted) = (Vec::new(), Vec::new());
+    for line in answers.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        let (place, edits) = line.split_once(": ").unwrap();
+        let (number, step) = place.split_once('.').unwrap();
+        let step = &lesson(number.parse().unwrap()).steps[step.parse::<usize>().unwrap() - 1];
+        let mut script = step.script.without_questions();
+        for edit in edits.split(" | ") {
+            let (old, new) = edit.split_once(" =>").unwrap();
+            assert!(script.contains(old), "{line}");
+            script = script.replacen(old, &new.trim().replace("; ", "\n"), 1);
+        }
+        accepted.extend(missed(step, &script).is_empty().then_some(line));
+        tried.push(place.to_owned());
+    }
+    assert_eq!(accepted, [""; 0]);
+    for number in 1..=documents("lessons", 1).len() {
+        for (step, index) in lesson(number).steps.iter().zip(1..) {
+            let place = format!("{number}.{index}");
+            assert!(step.goal.is_empty() || tried.contains(&place), "no cheap answer for {place}");
+        }
+    }
+}
+
+#[test]
+fn a_keep_line_must_fit_the_script_and_the_solution() {
+    let problems = |keep: &str| {
+        let text = read(&documents("lessons", 1)[2][0]);
+        let text = text.replacen("```hw goal\n", &format!("```hw goal\n{keep}\n"), 1);
+        Vec::from_iter(highwater_lesson::play(&text).1.into_iter().map(|fault| fault.problem))
     };
-    assert_eq!(step(0).keeps_failures("run 9s"), None);
-    let with_crash = step(1);
-    assert_eq!(with_crash.keeps_failures(&with_crash.start()), Some(true));
-    assert_eq!(with_crash.keeps_failures("run 9s"), Some(false));
+    assert_eq!(problems("keep topic"), []);
+    assert_eq!(problems("keep unclean.leader.election.enable"), []);
+    assert_eq!(problems("keep acks"), [Problem::NotKept]);
+    assert_eq!(problems("keep producer web"), [Problem::NotKept]);
+    assert_eq!(problems("keep settings"), [Problem::NotKept]);
+    assert_eq!(problems("keep akcs"), [Problem::NothingToKeep("akcs".to_owned())]);
 }
 
 #[test]
 fn a_goal_says_that_copies_in_the_output_count_once() {
-    let lesson =
-        Markdown::parse(&read(&documents("lessons", 1)[16][0])).lesson().expect("it is a lesson");
-    let goals = lesson.steps[1].goals(highwater_scenario::Lang::En);
+    let goals = lesson(17).steps[1].goals(None, Lang::En);
     assert_eq!(goals[0].sentence, "Exactly 200 different records in the output");
 }

@@ -40,6 +40,16 @@ pub fn public() -> Option<&'static str> {
 pub const SHARED: &str = "shared";
 pub const EDITOR: &str = "editor";
 
+/// A part of a link that opens it as a presentation.
+pub const PRESENT: &str = "&present";
+
+/// Whether a fragment has that part. It may be followed by a sentence, and escaped as HTML.
+pub fn is_presented(fragment: &str) -> bool {
+    let parts = fragment.trim_start_matches('#').split('&');
+    let mut names = parts.map(|part| part.trim_start_matches("amp;"));
+    names.any(|name| name.trim_end_matches(|c: char| !c.is_alphanumeric()) == &PRESENT[1..])
+}
+
 /// Longest script that a link may hold, in bytes.
 pub(crate) const SCRIPT_MAX: usize = 1_000_000;
 /// Longest link that is looked at, in bytes: what the longest script takes, percent-encoded.
@@ -157,6 +167,16 @@ pub fn encode_before(text: &str) -> String {
 /// That script, if the link has such a part.
 pub fn decode_before(link: &str) -> Option<Result<String, LinkError>> {
     Some(packed_part(link, "b=")?.map(|text| print(&parse(&text).0)))
+}
+
+/// The part of a lesson's link that holds the reader's script.
+pub fn encode_answer(text: &str) -> String {
+    format!("&script={}", pack(&mask(text)))
+}
+
+/// That script, if the link has such a part.
+pub fn decode_answer(link: &str) -> Option<Result<String, LinkError>> {
+    packed_part(link, "script=")
 }
 
 fn packed_part(link: &str, name: &str) -> Option<Result<String, LinkError>> {

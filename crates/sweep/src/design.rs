@@ -5,6 +5,7 @@ mod usual;
 
 pub(crate) use summary::summary;
 pub use usual::{CONTROLS, usual, value_of, with_value};
+pub(crate) use usual::{MINIMUM, UNCLEAN, value_of_topic, written_topics};
 
 use highwater_protocol::Micros;
 use highwater_scenario::ast::{Action, Comparison, Expect, Expected, Ids, Measure, NodeRef};

@@ -64,6 +64,21 @@ impl Job {
         all
     }
 
+    /// The first of its runs that has the most of something. `None` if it has no run.
+    pub(crate) async fn worst_by<T: Ord>(
+        &self,
+        amount: fn(&Analysis) -> T,
+        lang: Lang,
+    ) -> Option<Rc<Analysis>> {
+        let mut worst: Option<Rc<Analysis>> = None;
+        for script in self.tries(lang).await.ok()?.scripts {
+            let analysis = self.until_over(script, lang).await.ok()?;
+            worst = worst.filter(|it| amount(it) >= amount(&analysis)).or(Some(analysis));
+            pause().await;
+        }
+        worst
+    }
+
     async fn until_over(&self, script: String, lang: Lang) -> Result<Rc<Analysis>, Cell> {
         let mut analysis = analysed(script, None, lang).await?;
         for _ in 0..self.failure.as_ref().map_or(0, |_| EXTENSIONS_MAX) {
@@ -193,7 +208,11 @@ fn later(text: &str, shift: Micros) -> String {
 }
 
 /// It goes on from the end of `shorter`, if that is how its run begins.
-async fn analysed(script: String, shorter: Option<Run>, lang: Lang) -> Result<Rc<Analysis>, Cell> {
+pub(crate) async fn analysed(
+    script: String,
+    shorter: Option<Run>,
+    lang: Lang,
+) -> Result<Rc<Analysis>, Cell> {
     let plan = planned(&script, lang).map_err(Cell::CannotRun)?;
     let new = || Run::recording(plan.schedule.clone(), Recording::History).without_snapshots();
     let run = shorter.and_then(|run| run.lengthened(&plan.schedule)).unwrap_or_else(new);

@@ -16,6 +16,7 @@ mod grid;
 mod headline;
 mod job;
 mod places;
+pub mod safety;
 mod table;
 
 pub use cell::{Cell, Ran};

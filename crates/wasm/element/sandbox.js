@@ -179,7 +179,8 @@ export class Sandbox {
     showClock(this.#part("#chart"), picture.present, `${(picture.time / 1e6).toFixed(1)} s`, false);
     this.#buttons.place(picture.buttons);
     // A narrow picture has no room for "Crash", so it says where that is.
-    this.#status.dataset.idle = picture.buttons.every((button) => button.is_menu) ? this.#words.tap : "";
+    const tap = picture.buttons.every((button) => button.is_menu) ? this.#words.tap : "";
+    this.#status.dataset.idle = picture.wait ?? tap;
     this.#notify(this.#tasks.update());
     this.#host.figure.dispatchEvent(new CustomEvent("time", { detail: { time_us: picture.time } }));
   }

@@ -128,7 +128,7 @@ fn step(step: lessons::Step, lang: Lang) -> LessonStep {
         time_us: step.time.map(|time| time.0),
         script: step.start(),
         questions: questions.collect(),
-        goals: step.goals(lang).into_iter().map(|goal| goal.sentence).collect(),
+        goals: step.goals(None, lang).into_iter().map(|goal| goal.sentence).collect(),
         solution: (!step.solution.is_empty()).then(|| step.solved()),
         title: step.title,
         text: blocks(step.text),

@@ -33,6 +33,7 @@ struct Picture {
     buttons: Vec<Button>,
     present: f64,
     time: u64,
+    wait: Option<String>,
 }
 
 /// A place in the cluster's picture that can be clicked.
@@ -56,6 +57,7 @@ struct ShownSetting<'a> {
 
 #[derive(Serialize)]
 struct ShownTask<'a> {
+    key: u32,
     title: &'a str,
     hint: &'a str,
     /// Both are there once it is done.
@@ -81,6 +83,7 @@ struct Words {
     copy: &'static str,
     copied: &'static str,
     again: &'static str,
+    forget: &'static str,
     play: &'static str,
     pause: &'static str,
 }
@@ -141,6 +144,7 @@ impl FigureSandbox {
             buttons: targets.iter().filter_map(|target| button(target, targets)).collect(),
             present: picture.present,
             time: run.now().0,
+            wait: self.sandbox.long_wait(),
         }))
     }
 
@@ -189,6 +193,11 @@ impl FigureSandbox {
         self.sandbox.start_again();
     }
 
+    #[wasm_bindgen(js_name = forgetTasks, skip_typescript)]
+    pub fn forget_tasks(&mut self) {
+        self.sandbox.forget_tasks();
+    }
+
     /// The fragment of a link to the run so far.
     #[wasm_bindgen(skip_typescript)]
     pub fn link(&self) -> Option<String> {
@@ -214,6 +223,7 @@ fn words(lang: Lang) -> Words {
         copy: page.copy_link,
         copied: own.copied,
         again: page.figure_again,
+        forget: own.forget,
         play: page.play,
         pause: page.pause,
     }
@@ -223,6 +233,7 @@ impl FigureSandbox {
     fn shown<'a>(&self, task: &'a Task) -> ShownTask<'a> {
         let proof = task.proof.as_ref();
         ShownTask {
+            key: task.key,
             title: &task.title,
             hint: &task.hint,
             reason: proof.map(|proof| &*proof.reason),

@@ -24,7 +24,7 @@ page-share-note-help = What should they look at?
 page-share-both = Both show what you see now.
 page-share-view = Pictures show the cluster and the charts, not this view.
 page-share-stopped = Pictures show the stopped run. The link runs the script again.
-page-share-lesson = The link opens this step, without your answers and changes.
+page-share-lesson = The link opens this step with the script as it is now, so you can hand it in.
 page-share-errors = The script has errors, so the link opens it in the editor, without a run.
 page-share-cut = The end was cut off: the limit is { $limit } characters.
 page-copy-picture = Copy picture
@@ -140,7 +140,7 @@ page-script-deleted = “{ $script }” was deleted.
 
 page-lesson = Lesson
 page-lessons = Lessons
-page-lessons-help = Learn replication in seventeen short lessons: guess, run, and reach a goal
+page-lessons-help = Learn replication in eighteen short lessons: guess, run, and reach a goal
 page-lessons-missing = The lessons didn't load. Check your connection, then open them again.
 page-article = How replication works
 page-article-help = New to Kafka? Start here: 20 minutes, with figures to try
@@ -160,6 +160,7 @@ page-lesson-replaced = Your script was replaced.
 page-lesson-reset = Start again
 page-lesson-reset-help = Brings back the script that this step starts from
 page-lesson-other-script = The question is about the lesson's script, which you have changed.
+page-lesson-linked = This script came with the link.
 page-lesson-continue = Continue
 page-lesson-next = Next lesson
 page-lesson-close = Leave the lesson
@@ -172,17 +173,7 @@ page-lesson-fault-help = Help: { $help }
 ## Page: sharing
 
 page-copy-link = Copy link
-page-copy-mdx = Copy embed code for MDX
-page-copy-markdown = Copy Markdown
-page-copy-markdown-help = a picture that links here
 page-save-svg = Save picture as SVG
-page-save-png = Save picture as PNG
-page-save-slide = Save slide as SVG
-page-save-slide-help = 16:9, at its own instant
-page-save-slide-png = Save slide as PNG
-page-save-slide-png-help = 16:9, at its own instant
-page-save-animation = Save animation as SVG
-page-save-page = Save as a web page
 page-page-saving = Saving the web page…
 page-page-saved = The web page is saved as { $file }.
 page-page-masked = Passwords and keys are replaced by *** in it.
@@ -230,6 +221,7 @@ page-reset-to-preset = Restore
 page-link-bad = Can't open this link: { $reason }
 page-link-bad-help = You see an example instead. Ask for the link again, or choose another example.
 page-link-bad-kept = Your script is unchanged. Ask for the link again.
+page-link-bad-lesson = This is the step without the script from the link. Ask for the link again.
 page-link-no-earlier = This link's earlier run can't be read: { $reason }
 page-link-no-earlier-help = You see the link's script without the comparison. Ask for the link again.
 
@@ -1078,9 +1070,36 @@ failure-zone-cut = The leader's zone is cut off, with the clients
 failure-roll = A rolling restart, with one broker down
 failure-follower-then-leader = A follower crashes, then the leader
 failure-followers-then-disk = The followers stop, then the leader loses its disk
+failure-outdated-returns = All brokers crash, and an outdated one returns first
 failure-controller-and-leader = The active controller crashes with the leader
 failure-replicas-power = All replicas lose power
 failure-own = The script's own faults
+safety-title = Settings to take to work
+safety-not-loaded = The failures couldn't be tried. Check your connection, then open this again.
+safety-testing = Trying other failures…
+safety-next-failure = Try the next failure
+safety-still-loses = Another failure still loses records: “{ $failure }”.
+# $setting, $failure
+safety-would-lose = One more setting is only safe by default. With `{ $setting }`, this failure would lose records: “{ $failure }”.
+safety-untested = No failure could be run against this script.
+safety-tested = Your script was run with the topic's settings and `acks` as above, against { $count } failures. Other failures or instants can do more harm.
+safety-tested-other = Your script can't take these settings, so a cluster of three brokers was run against { $count } failures. Other failures or instants can do more harm.
+safety-topic = Topic
+safety-producer = Producer
+safety-consumer = Consumer
+safety-why-replicas = Keeps each record on several brokers. Set it when you create the topic.
+safety-why-minimum = Refuses writes while too few replicas are in sync, so no acknowledged record has a single copy.
+safety-why-unclean = Waits for a replica with every committed record, and never elects an outdated one.
+safety-why-acks = The leader acknowledges a record only when all in-sync replicas have it. Your code must still handle a failed send.
+safety-why-idempotence = A retry doesn't write a record twice.
+safety-why-commit = Commit in your code, after processing. A crash then repeats records, and skips none.
+safety-why-reset = Without a valid committed offset, the group reads from the start, and not from the end.
+# $setting, $failure, $verdict
+safety-without = With `{ $setting }`, in “{ $failure }”: { $verdict }
+safety-risks = What can still go wrong
+# $failure, $verdict
+safety-risk = { $failure }: { $verdict }
+safety-watch = Watch
 page-compare = Compare with Raft and primary/backup
 page-compare-intro = Runs this script again with other Kafka settings, with Raft, and with a primary and backups. Brokers, links, failures, producers and seed stay the same.
 page-compare-ask = Compare { $partition }
@@ -1135,6 +1154,8 @@ page-key-edit = edit the script; Esc twice leaves it
 page-key-undo = undo the last change to the script
 page-key-zoom = whole log or its tail
 page-key-help = this help
+page-key-present = present the run on a projector
+page-present = Present
 
 ## Page: legend
 
@@ -1169,6 +1190,11 @@ page-previous-record = Previous record in this log
 page-next-record = Next record in this log
 page-broker-menu = Faults and settings of { $broker }
 page-other-formats = Other formats
+page-format-picture = Save a picture
+page-format-slide = Save a slide (16:9)
+page-format-animation = Save an animation
+page-format-page = Save a web page that works offline
+page-format-docs = Copy for documents
 page-pictures-carry = A saved PNG or SVG carries your script, with passwords masked.
 page-note-written = The script has your note at { $time }. Each instant can have one.
 page-note-removed = The note at { $time } is removed.
@@ -3676,6 +3702,23 @@ flow-lost-so-far = Records lost so far: { $count }.
 # $one, $other
 flow-link = link { $one } ↔ { $other }
 flow-the-leader = leader
+flow-leader-in = leader, epoch { $epoch }
+flow-epoch = epoch { $epoch }
+    .short = e{ $epoch }
+flow-epoch-question = asks: where does epoch { $epoch } end?
+    .short = where does epoch { $epoch } end?
+    .shorter = end of epoch { $epoch }?
+# $epoch, $offset
+flow-epoch-answer = answers: epoch { $epoch } ends before { $offset }
+    .short = epoch { $epoch } ends before { $offset }
+    .shorter = ends before { $offset }
+# $follower, $leader, $epoch
+flow-asks-epoch = { $follower } asks { $leader }: “My last record is from epoch { $epoch }. Where does that end in your log?”
+# $leader, $follower, $epoch, $offset
+flow-ends-epoch = { $leader } answers { $follower }: “Epoch { $epoch } ends before offset { $offset }.”
+flow-awaits-unclean = check for an unclean election in { $time }
+    .short = unclean election in { $time }
+    .shorter = election in { $time }
 flow-the-controller = controller
 # $count, $time
 flow-waiting-for = { $count } waiting, { $time }
@@ -5907,6 +5950,12 @@ tour-next-note = Next note
 tour-next-step = Next step
 tour-to-end = Play to the end
 tour-back = Back
+# $number, $count
+tour-place = { $number } of { $count }
+tour-footer = { $title } · simulated
+tour-present-keys = Space: next · 1–9: crash or start a broker · “.”: one message · Esc: leave
+tour-to-prepared = Back to the prepared story (Esc)
+tour-stop-presenting = Stop presenting
 tour-notes = Play from the start to read the author's notes.
 # $near, $all
 tour-nearby = Only the nearest { $near } of { $all } notes are marked.
@@ -5924,6 +5973,8 @@ sandbox-slow-help = 1 s to the other brokers
 sandbox-isr-became = The ISR became { $isr }.
 sandbox-tap = Tap a broker's name to make it fail.
 sandbox-heal = Repair its links
+sandbox-forget = Clear the ticks
+sandbox-waits-for-check = The partition is waiting for the controller, which checks for unclean elections only every { $time }. Crash and start a follower to have one at once.
 sandbox-restarted = The cluster started again, because { $key } can't change while it runs.
 sandbox-too-long = The cluster had run for a long time, so it started again.
 sandbox-met-at-start = the goal `{ $goal }` is reached before the reader does anything: change the goal or the script
@@ -5945,6 +5996,9 @@ lesson-none = none
 lesson-no = no
 lesson-yes = yes
 lesson-failures = The failures are unchanged
+lesson-settings = The cluster, its clients and their settings are unchanged
+lesson-setting = The setting { $key } is unchanged
+lesson-lines = The line “{ $start } …” is unchanged
 
 ## Lessons: what is wrong with one, for its author
 
@@ -5966,8 +6020,11 @@ lesson-no-goal = this step has a solution, but no goal
 lesson-no-goal-help = add a block ```hw goal with `expect` lines
 lesson-no-solution = this step has a goal, but no solution
 lesson-no-solution-help = add a block ```hw solution with the whole script
-lesson-not-expect = a goal has only `expect` lines
+lesson-not-expect = a goal has only `expect` and `keep` lines
 lesson-not-expect-help = move this line to the script
+lesson-nothing-to-keep = `{ $words }` is no setting, and no line of the script begins with it
+lesson-nothing-to-keep-help = write `keep acks`, `keep producer web` or `keep settings`
+lesson-not-kept = the solution changes what this line keeps
 lesson-met-at-start = the reader's first script already meets this goal
 lesson-met-at-start-help = expect something that the reader has to change
 lesson-missed = the solution doesn't meet this goal: the run gives { $found }
@@ -8043,6 +8100,7 @@ term-one-copy-meaning = Only this broker has these records. They are lost if ano
 term-lost-meaning = The producer took these records for stored, but the leader doesn't have them, so they are lost.
 term-unflushed-meaning = These records are gone from this broker's log. Kafka doesn't wait for the disk, and relies on the other replicas.
 term-diverged-meaning = Two logs have different records at the same offsets. Only those of the leader count.
+term-epoch-meaning = Each new leader starts a leader epoch, and its records carry that number. By it, a follower finds where to truncate.
 term-retry-meaning = A retry can store a record twice, or after a later one. An idempotent producer numbers its records to prevent both.
 term-retention-meaning = Retention deletes the oldest records, whether or not anybody has read them.
 term-transaction-meaning = A transaction ends with a marker in each of its logs. With read_committed, consumers wait for that, and leave out aborted records.

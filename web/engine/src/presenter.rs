@@ -23,7 +23,7 @@ mod stories;
 mod tour;
 mod verdict;
 
-use crate::engine::{self, Contrasted, Done};
+use crate::engine::{self, Audience, Contrasted, Done};
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{FlowShown, Overlay};
 use crate::state::State;
@@ -64,8 +64,7 @@ struct Snapshot<'a> {
     partition: PartitionId,
     /// Whether the picture has all partitions.
     is_whole: bool,
-    /// Whether it has buttons.
-    has_controls: bool,
+    audience: Audience,
     /// The script, if a text may offer to change its settings.
     editable: Option<&'a engine::Script>,
     /// The instant to show. While the replay continues, `view` can be at another one.
@@ -88,6 +87,7 @@ impl State {
                 memo.view(sources, || self.about())
             }
             Query::ChartsSoFar(size) => self.charts_so_far(*size, memo),
+            Query::Checklist => Some(View::Checklist(self.checklist())),
             Query::Completions(text, at) => memo.view(lang, || {
                 let found = engine::complete(text, *at, lang);
                 found.map_or(View::Nothing, View::Completions)
@@ -155,6 +155,7 @@ impl State {
                 View::Title(self.title_for_others())
             }),
             Query::Tour => Some(self.told()),
+            Query::Slide => Some(self.slide()),
             query => self.answer_by_run(query, memo),
         }
     }
@@ -181,7 +182,7 @@ impl State {
         };
         let (partition, time, lang) = (self.partition, self.time, self.lang);
         let window = self.window();
-        let beside = self.before.contrasted.as_deref();
+        let beside = self.before.contrasted.as_deref().filter(|_| !self.is_presenting());
         let ghost = beside.map(|it| it.number);
         let graphs = self.graphs();
         let now = Snapshot {
@@ -190,7 +191,7 @@ impl State {
             view,
             partition,
             is_whole: self.pictured().is_whole,
-            has_controls: self.has_controls(),
+            audience: self.audience(),
             editable: (self.has_controls() && !self.embed).then_some(&*self.script),
             time,
             window,
@@ -200,8 +201,8 @@ impl State {
         };
         let run = (done.clone(), partition, lang);
         let cluster = (run.clone(), view.clone());
-        let shape = (now.is_whole, now.has_controls, ghost);
-        let charted = (window, shape, graphs.clone());
+        let shape = (now.is_whole, now.audience, ghost);
+        let charted = (window, shape, graphs.clone(), self.is_presenting().then_some(time));
         let with_causes = (run.clone(), done.has_causes());
         // These texts offer the settings that the script has.
         let told = (with_causes.clone(), now.editable.map(|_| self.script.clone()));

@@ -14,6 +14,7 @@ mod draft;
 mod faults;
 mod graphs;
 mod guard;
+mod hardening;
 mod keeping;
 mod lessons;
 #[cfg(test)]
@@ -22,6 +23,7 @@ mod looks;
 mod losses;
 mod pictures;
 mod playing;
+mod presenting;
 mod records;
 mod script;
 mod secrets;
@@ -114,6 +116,7 @@ pub struct State {
     inquiry: Option<Inquiring>,
     search_for_advice: advising::Search,
     pub before: before::Before,
+    hardening: hardening::Hardening,
     pub sweep: sweeping::Sweep,
     pub desk: Desk,
     pub comparison: comparing::Comparison,
@@ -301,6 +304,7 @@ impl State {
             self.write_draft();
         }
         self.leave_tour_for_script();
+        self.ask_about_safety();
         if self.view_names() != names.0 || self.sweep_link() != names.1.as_deref() {
             self.remember_soon();
         }
@@ -323,6 +327,7 @@ impl State {
             Msg::Advise => self.advise(),
             Msg::Pin(pinned) => self.pin(pinned),
             Msg::Revert => self.revert(),
+            Msg::Harden(msg) => self.harden(msg),
             Msg::Sweep(asked) => self.open_sweep(asked, ""),
             Msg::SweepLink(fragment) => self.link_sweep(fragment),
             Msg::OpenSwept(fragment, is_alone) => self.open_swept(&fragment, is_alone),

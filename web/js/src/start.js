@@ -14,12 +14,12 @@ import { pictures } from "./start/pictures.js";
 import { connectReaders } from "./start/readers.js";
 import { masked, maskWith } from "./start/secrets.js";
 import { webPage } from "./start/single.js";
-import { showTable } from "./start/sweeps.js";
+import { connectTables } from "./start/sweeps.js";
 import { classList, keepAtTheEnd, parsed } from "./start/visit.js";
 
 window.highwaterStart = { catchFiles, connect, editor, isBehindPicture, keepAtTheEnd, masked, maskWith, text, textOf };
 window.highwaterStart.connectReaders = (...rest) => connectReaders({ text, versioned }, ...rest);
-window.highwaterStart.showTable = showTable({ text, versioned });
+Object.assign(window.highwaterStart, connectTables({ text, versioned }));
 const markdown = onDemand("markdown", versioned);
 window.highwaterStart.markdownParser = () => markdown().then(({ parse }) => parse, () => {});
 window.highwaterStart.clipboard = { copyText, reserve };

@@ -149,12 +149,10 @@ class Pool {
 }
 
 /**
- * Loads the program, which passes its messages to `tell`. The result takes what the page wants shown, and its language.
+ * Loads the program.
  * @param {Host} host
- * @param {(msg: Uint8Array) => void} tell
- * @returns {Promise<(frame: Uint8Array, lang: string) => Promise<void>>}
  */
-export async function start({ text, versioned }, tell) {
+export async function start({ text, versioned }) {
   const script = new URL(versioned("sweeps.js"), document.baseURI).href;
   const module = await WebAssembly.compile(await (await fetch(versioned("sweeps_bg.wasm"))).arrayBuffer());
   /** @type {{ lang: string, program: Program, pool: Pool } | undefined} */
@@ -175,9 +173,33 @@ export async function start({ text, versioned }, tell) {
     isDue = true;
   }
 
-  return async (frame, lang) => {
+  const setupIn = async (/** @type {string} */ lang) => ({ script, module, lang, texts: (await text(lang)) ?? "" });
+  /** @type {Promise<Runner> | undefined} */
+  let asked;
+
+  /**
+   * Ends the work on the question before.
+   * @param {Uint8Array} errand
+   * @param {string} lang
+   */
+  async function ask(errand, lang) {
+    asked?.then(({ end }) => end(), () => undefined);
+    asked = setupIn(lang).then(async (setup) => {
+      const own = "highwaterSingle" in window ? undefined : await inWorker(setup).catch(() => undefined);
+      return own ?? inPage(await instantiate(setup), lang);
+    });
+    const { run, end } = await asked;
+    return run(errand).finally(end);
+  }
+
+  /**
+   * @param {Uint8Array} frame What the page wants shown.
+   * @param {string} lang
+   * @param {(msg: Uint8Array) => void} tell Takes the table's messages.
+   */
+  async function show(frame, lang, tell) {
     if (now?.lang !== lang) {
-      const setup = { script, module, lang, texts: (await text(lang)) ?? "" };
+      const setup = await setupIn(lang);
       const program = await instantiate(setup);
       if (now) {
         now.pool.end();
@@ -188,7 +210,9 @@ export async function start({ text, versioned }, tell) {
       now = { lang, program, pool: new Pool(program, setup, drawSoon) };
     }
     now.program.show(frame);
-  };
+  }
+
+  return { ask, show };
 }
 
 if (typeof document === "undefined") {

@@ -1,5 +1,7 @@
 //! What can happen to the page, and what the page then asks of the browser.
 
+mod guided;
+
 use crate::i18n::Lang;
 use crate::library::{Change, ScriptId};
 use crate::view::{Appearance, Fate, Filter, LineRole, Problem, Zoom};
@@ -8,6 +10,7 @@ use highwater_scenario::ast::ProcessVerb;
 use serde::{Deserialize, Serialize};
 
 pub use crate::view::{Asked, Place};
+pub use guided::{Harden, Learn, TourMove};
 pub use highwater_chart::{Node, Party, Term};
 pub use highwater_lesson::Markdown;
 pub use highwater_scenario::edit::{Build, Control, Owner};
@@ -38,6 +41,7 @@ pub enum Msg {
     Pin(bool),
     /// Go back to the script of the earlier run.
     Revert,
+    Harden(Harden),
     /// Open a table that varies these, written as for `highwater sweep`.
     Sweep(Vec<String>),
     /// The table now has the link with this fragment.
@@ -241,49 +245,12 @@ pub enum Own {
     Settle(bool),
 }
 
-/// What can happen in lessons.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Learn {
-    /// Open the lesson of this index, or the next unfinished one.
-    Open(Option<usize>),
-    /// All lessons of a language.
-    Loaded(Vec<Markdown>),
-    NotLoaded,
-    /// The answer to [`Effect::ParseLesson`] with this text. `None` if the parser didn't load.
-    Parsed(String, Option<Markdown>),
-    /// Answer the question of this index with this choice.
-    Guess(usize, usize),
-    /// Show another hint.
-    Hint,
-    /// Start the step again.
-    Reset,
-    /// Show the solution.
-    Solve,
-    Next,
-    Close,
-    /// Another page of this browser has stored this progress.
-    Stored(String),
-}
-
 /// What a sender writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Field {
     Title,
     /// The note at the instant shown.
     Note,
-}
-
-/// What the reader of a narrated run can do.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum TourMove {
-    /// Play from the start, play on to the next stop, or pause.
-    Go,
-    /// Go to the stop before.
-    Back,
-    /// Leave the receiver's screen for the playground.
-    Leave,
-    /// The same, with the editor in view.
-    Change,
 }
 
 /// A form in which what is shown leaves the page.
@@ -402,6 +369,9 @@ pub enum Effect {
     LoadLessons(Lang),
     /// Parse an author's lesson, and hand [`Learn::Parsed`] back.
     ParseLesson(String),
+    /// Have the program of tables answer this, instead of any earlier question. Hand
+    /// [`Harden::Answered`] back.
+    Ask(crate::sweep::Question),
 }
 
 /// The part of a fault that a hand can move.
@@ -505,6 +475,8 @@ pub enum Overlay {
     Advice,
     Losses,
     More,
+    /// The settings to take to work.
+    Checklist,
     Speed,
     Graphs,
     /// The menus of the table.
@@ -556,6 +528,7 @@ impl Msg {
                 | Msg::KeepGoing
                 | Msg::ToggleGraph(_)
                 | Msg::RunOn
+                | Msg::Tour(TourMove::Toggle(_))
                 | Msg::TryUnlucky
                 | Msg::Correct(_)
                 | Msg::ChangeFault(_, FaultChange::Remove)

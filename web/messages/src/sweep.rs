@@ -2,6 +2,7 @@
 
 use crate::i18n::Lang;
 use crate::msg::Overlay;
+use crate::view::Checklist;
 use serde::{Deserialize, Serialize};
 
 /// How the table was last opened.
@@ -27,4 +28,37 @@ pub struct Frame {
     pub overlay: Option<Overlay>,
     /// The fragment of the last `Msg::ExplainSwept`, and the reason of its run.
     pub reason: Option<(String, String)>,
+}
+
+/// What the page wants to know of a script. Only the program of tables has their failures.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Question {
+    pub script: String,
+    pub lang: Lang,
+    /// Otherwise it asks for the next failure that loses records.
+    pub is_checklist: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Answer {
+    NextFailure(NextFailure),
+    /// No further failure loses records that one of the settings would keep.
+    NoFailure,
+    Checklist(Checklist),
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct NextFailure {
+    pub remark: String,
+    pub script: String,
+    /// The setting that prevents its loss, and the script with that.
+    pub fix: String,
+    pub fixed: String,
+}
+
+/// What a worker of that program does. The page sends only questions, and doesn't know `Job`.
+#[derive(Debug, Serialize, Deserialize)]
+pub enum Errand<Job> {
+    Question(Question),
+    Cell(Job),
 }

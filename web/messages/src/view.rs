@@ -52,6 +52,7 @@ pub enum Query {
     /// The charts of a long run that is under way.
     ChartsSoFar(Size),
     ChartsTable,
+    Checklist,
     Clients,
     Comparison,
     /// The comparison as a picture of this width.
@@ -112,6 +113,8 @@ pub enum Query {
     Sharing,
     /// What that menu says about its link and its pictures.
     SharingCaveats,
+    /// The words of a presentation.
+    Slide,
     /// In a width.
     Stage(u32),
     Start,
@@ -191,6 +194,8 @@ pub enum View {
     /// Start, end and kind of each token, in one flat list.
     Tokens(Vec<u32>),
     Tour(Tour),
+    Slide(Slide),
+    Checklist(Checklist),
     Value(ValueMenu),
     /// The place of each value, and its words.
     Values(Vec<(Bounds, String)>),

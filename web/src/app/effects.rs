@@ -6,7 +6,7 @@ use crate::browser::{
 use crate::components::editor::Port;
 use crate::i18n::Lang;
 use crate::library::{Change, ScriptId};
-use crate::msg::{Effect, Learn, Msg, Overlay, Own, Saved, Share, Theme};
+use crate::msg::{Effect, Harden, Learn, Msg, Overlay, Own, Saved, Share, Theme};
 use crate::shared::Shared;
 use crate::store::Store;
 use crate::view::{Appearance, Query, View};
@@ -91,6 +91,10 @@ impl Browser {
             Effect::ParseLesson(text) => store.send_when_ready(async move {
                 let markdown = lessons::parse(&text).await;
                 Msg::Learn(Learn::Parsed(text, markdown))
+            }),
+            Effect::Ask(question) => wasm_bindgen_futures::spawn_local(async move {
+                let answer = crate::browser::sweeps::ask(&question).await;
+                on.emit(Msg::Harden(Harden::Answered(question, answer)));
             }),
             Effect::LoadTexts(lang, then) => load_texts(self.store.clone(), lang, move |loaded| {
                 Some(if loaded { then } else { Msg::NoTexts(lang) })

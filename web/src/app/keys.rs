@@ -2,7 +2,8 @@
 
 use crate::browser::{address, dom, storage, window};
 use crate::library::Change;
-use crate::msg::{Learn, Msg, Overlay, Own, Step, Tab, WindowChange};
+use crate::msg::{Learn, Msg, Overlay, Own, Step, Tab, TourMove, WindowChange};
+use highwater_protocol::NodeId;
 use highwater_web_messages::shelf;
 use std::cell::RefCell;
 use wasm_bindgen::prelude::*;
@@ -88,6 +89,9 @@ fn hear(name: &'static str, then: impl FnMut(Event) + 'static) {
 
 /// What a key asks for; nothing where the key belongs to a field or to the browser.
 fn pressed(event: &KeyboardEvent) -> Option<Msg> {
+    if dom::is_presenting() {
+        return pressed_while_presenting(event);
+    }
     if event.key() == "Escape"
         && let Some(opener) = dom::opener()
     {
@@ -125,6 +129,26 @@ fn pressed(event: &KeyboardEvent) -> Option<Msg> {
     }
 }
 
+/// A presenter's remote control sends Page Down and Page Up, or arrows. Space goes on even while a
+/// button has the focus, and Enter presses that.
+fn pressed_while_presenting(event: &KeyboardEvent) -> Option<Msg> {
+    if event.alt_key() || event.ctrl_key() || event.meta_key() {
+        return None;
+    }
+    Some(match event.key().as_str() {
+        " " if event.shift_key() => Msg::Tour(TourMove::Back),
+        " " | "ArrowRight" | "ArrowDown" | "PageDown" => Msg::Tour(TourMove::Go),
+        "ArrowLeft" | "ArrowUp" | "PageUp" => Msg::Tour(TourMove::Back),
+        "Home" => Msg::Step(Step::Start),
+        "End" => Msg::Step(Step::End),
+        "Escape" => Msg::Tour(TourMove::Escape),
+        _ if dom::root(dom::SHORTCUTS).is_some() => return None,
+        key @ ("," | ".") => character(key)?,
+        _ if event.repeat() => return None,
+        key => Msg::Tour(TourMove::Toggle(NodeId(key.parse().ok()?))),
+    })
+}
+
 /// What a single character asks for. Speech input types such characters by chance, so the reader
 /// can switch them off (WCAG 2.1.4).
 fn character(key: &str) -> Option<Msg> {
@@ -142,6 +166,7 @@ fn character(key: &str) -> Option<Msg> {
         "e" => Some(Msg::EditScript),
         "r" => Some(Msg::GoToTab(Tab::Records)),
         "c" => Some(Msg::GoToTab(Tab::Compare)),
+        "p" => Some(Msg::Tour(TourMove::Present)),
         "?" => Some(Msg::Open(Some(Overlay::Help))),
         _ => None,
     }

@@ -1,6 +1,7 @@
 //! Where the parts of the page stand.
 
 use crate::browser::dom;
+use crate::components::presentation::Presentation;
 use crate::components::tour::{Title, TourPanel};
 use crate::components::tree::TreeMenu;
 use crate::components::{
@@ -104,9 +105,10 @@ impl Layout<'_> {
         let lesson = page.lesson.filter(|_| has_script);
         html! {
             <>
-                { head }
+                if page.is_presenting { <Presentation run={page.run.clone()} /> } else { { head } }
                 <main data-tab={if has_script { page.tab } else { Tab::Charts }.word()} {class}
-                    {onclick} data-lesson={lesson.map(|goal| if goal { "goal" } else { "watch" })}>
+                    {onclick} hidden={page.is_presenting}
+                    data-lesson={lesson.map(|goal| if goal { "goal" } else { "watch" })}>
                     if !ui.embed {
                         if has_script { { self.intro() } }
                         // It stays behind the reader's files, with its history.
@@ -140,6 +142,7 @@ impl Layout<'_> {
                 <SweepPanel store={self.store.clone()} ui={self.ui.clone()}
                     overlay={self.page.overlay.clone()} />
             },
+            _ if self.page.is_presenting => Html::default(),
             Desk::Script | Desk::Replay => self.center(),
         }
     }
@@ -279,6 +282,7 @@ impl Layout<'_> {
             page.bad_link.as_ref().zip(page.instead).map(|(why, instead)| match instead {
                 Instead::Example => (x.link_bad(why), x.link_bad_help),
                 Instead::Unchanged => (x.link_bad(why), x.link_bad_kept),
+                Instead::Lesson => (x.link_bad(why), x.link_bad_lesson),
                 Instead::ScriptAlone => (x.link_no_earlier(why), x.link_no_earlier_help),
             });
         html! {

@@ -1,8 +1,9 @@
 //! The tables as a program of their own: `web/js/src/sweeping.js` calls these functions.
 
 use highwater_web::table;
+use highwater_web_messages::sweep::Errand;
 use highwater_web_messages::wire::{decode, encode};
-use highwater_web_sweeps::{Cell, Job, Task};
+use highwater_web_sweeps::{Job, Task, safety};
 use highwater_words::Lang;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
@@ -51,7 +52,7 @@ pub struct Numbered {
 #[wasm_bindgen(js_name = nextJob)]
 pub fn next_job() -> Option<Numbered> {
     let (number, job) = table::session(|it| it.next_job())?;
-    Some(Numbered { number, job: encode(&job) })
+    Some(Numbered { number, job: encode(&Errand::Cell(job)) })
 }
 
 #[wasm_bindgen]
@@ -64,23 +65,27 @@ pub fn finish(number: u32, cell: Option<Vec<u8>>) {
     table::session(|it| it.finish(number, cell.map(|bytes| decode(&bytes))));
 }
 
-/// A job that is under way.
+/// A job or a question that is under way.
 #[wasm_bindgen]
-pub struct Work(Task<Cell, Job>);
+pub struct Work(Task<Vec<u8>, ()>);
 
 #[wasm_bindgen]
 impl Work {
+    /// Takes an `Errand`.
     #[wasm_bindgen(constructor)]
     pub fn new(job: &[u8], tag: &str) -> Work {
-        let lang = lang(tag);
-        Work(Task::new(decode::<Job>(job), |job| async move { job.run(lang).await }))
+        let (lang, job) = (lang(tag), decode::<Errand<Job>>(job));
+        Work(Task::new((), async move |_| match job {
+            Errand::Question(question) => encode(&safety::answer(&question).await),
+            Errand::Cell(job) => encode(&job.run(lang).await),
+        }))
     }
 
-    /// Works for as long as `spare` returns true. Returns the cell once it is done.
+    /// Works for as long as `spare` returns true. Returns the cell or the answer once it is done.
     #[wasm_bindgen(js_name = carryOn)]
     pub fn carry_on(&mut self, spare: &Function) -> Option<Vec<u8>> {
         let mut spare = || spare.call0(&JsValue::NULL).is_ok_and(|spare| spare.is_truthy());
-        self.0.carry_on(&mut spare).map(|cell| encode(&cell))
+        self.0.carry_on(&mut spare)
     }
 }
 

@@ -3,8 +3,8 @@
 use crate::msg::Own;
 use crate::text::Num;
 use std::cell::Cell;
-use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Element, Event, FocusOptions, HtmlElement, HtmlInputElement, HtmlSelectElement, MouseEvent,
     Node, ScrollIntoViewOptions, ScrollLogicalPosition,
@@ -267,4 +267,23 @@ pub(crate) fn set_root(name: &str, value: Option<&str>) {
         Some(value) => root.set_attribute(name, value),
         None => root.remove_attribute(name),
     };
+}
+
+pub(crate) fn is_presenting() -> bool {
+    query(".presentation").is_some()
+}
+
+/// Browsers allow a full screen only just after a click or a key, and complain otherwise.
+pub(crate) fn set_full_screen(is_full: bool) {
+    let document = super::document();
+    let get = |of: &JsValue, name: &str| js_sys::Reflect::get(of, &name.into()).unwrap_or_default();
+    let is_asked =
+        get(&get(&super::window().navigator(), "userActivation"), "isActive").is_truthy();
+    match (is_full, document.fullscreen_element()) {
+        (true, None) if is_asked && document.fullscreen_enabled() => {
+            _ = document.document_element().map(|root| root.request_fullscreen());
+        }
+        (false, Some(_)) => document.exit_fullscreen(),
+        _ => {}
+    }
 }

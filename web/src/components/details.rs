@@ -124,14 +124,14 @@ fn Guarantees() -> Html {
     let count = |kept| guarantees.iter().filter(|p| p.kept == Some(kept)).count().to_string();
     let (held, violated) = (count(true), count(false));
     html! {
-        <>
-            <h2 data-testid="promises" data-kept={held.clone()} data-broken={violated}>
+        <details open={violated != "0"}>
+            <summary data-testid="promises" data-kept={held.clone()} data-broken={violated.clone()}>
                 { x.promises_kept(&held) }
-            </h2>
+            </summary>
             <ul class="guarantees" aria-label={x.promises}>
                 { for guarantees.iter().map(|guarantee| item(guarantee, x)) }
             </ul>
-        </>
+        </details>
     }
 }
 

@@ -1,5 +1,6 @@
 //! What lies over the page: help, a link to copy, notes.
 
+use super::checklist::ChecklistDialog;
 use super::gif::GifDialog;
 use super::header::{DOCS, FIDELITY};
 use super::icon::icon;
@@ -68,6 +69,8 @@ pub(crate) fn Dialogs(props: &DialogsProps) -> Html {
     match &props.overlay {
         Some(Overlay::Help) => help(&ui, props.shortcuts, x),
         Some(Overlay::Legend) => html! { <LegendDialog /> },
+        Some(Overlay::Checklist) => html! { <ChecklistDialog /> },
+        Some(Overlay::Formats) => super::share_menu::other_formats(&ui, x),
         Some(Overlay::Copy(form, text)) => text_to_copy(*form, text, x),
         Some(Overlay::Gif(name)) => html! { <GifDialog name={name.clone()} /> },
         Some(Overlay::Picture(address)) => picture_to_save(address, x),
@@ -109,7 +112,7 @@ fn help(ui: &Ui, shortcuts: bool, x: &'static Texts) -> Html {
 }
 
 fn keys(x: &'static Texts) -> Html {
-    let rows: [(&[&str], &str); 15] = [
+    let rows: [(&[&str], &str); 16] = [
         (&["Space"], x.key_play),
         (&[",", "."], x.key_message),
         (&["←", "→"], x.key_step),
@@ -124,6 +127,7 @@ fn keys(x: &'static Texts) -> Html {
         (&["Ctrl", "Z"], x.key_undo),
         (&["R"], x.key_records),
         (&["C"], x.key_compare),
+        (&["P"], x.key_present),
         (&["?"], x.key_help),
     ];
     let row = |(keys, words): (&[&str], &'static str)| {

@@ -11,8 +11,6 @@ const ITEMS: &str = "[role^=menuitem]";
 #[derive(Clone, PartialEq)]
 pub(crate) enum Row {
     Heading(&'static str),
-    /// What holds for the rows above.
-    Remark(&'static str),
     Line,
     Item(Item),
     /// Items side by side, of which one is chosen: its `data-testid`, and its name.
@@ -106,8 +104,7 @@ fn List(props: &ListProps) -> Html {
     let opener = format!(":is(#app, #table) [data-testid={}]", props.id);
     let node = use_popup(&opener);
     let (shown, beside) = (node.clone(), opener.clone());
-    // Another first row means another list, such as that of the other formats.
-    use_effect_with(props.rows.first().cloned(), move |_| {
+    use_effect_with((), move |()| {
         if let Some(popup) = shown.cast::<HtmlElement>() {
             dom::float(&popup, &beside);
             dom::walk(&popup, ITEMS, "Home");
@@ -136,7 +133,6 @@ fn List(props: &ListProps) -> Html {
 fn row(ui: &Ui, row: &Row) -> Html {
     match row {
         Row::Heading(words) => html! { <h2 role="none">{ *words }</h2> },
-        Row::Remark(words) => html! { <p class="remark" role="none">{ *words }</p> },
         Row::Line => html! { <hr /> },
         Row::Item(item) => button(ui, item),
         Row::Choice(id, name, items) => html! {

@@ -4,7 +4,7 @@ use super::dropdown::Dropdown;
 use super::icon::icon;
 use super::more;
 use super::preset_menu::PresetMenu;
-use super::share_menu::{SharePanel, other_formats};
+use super::share_menu::SharePanel;
 use crate::browser::{address, dom, single};
 use crate::i18n::{self, Lang, Texts};
 use crate::msg::{Desk, Msg, Overlay};
@@ -23,11 +23,7 @@ const NARROW: &str = "(max-width: 959px)";
 pub(crate) fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
     let (open, is_brought) = (page.overlay.as_ref(), page.desk == Desk::Brought);
     let is_narrow = open.is_some() && dom::matches_media(NARROW);
-    let mut forms = (open == Some(&Overlay::Formats)).then(|| other_formats(x));
-    let rows = match open {
-        Some(Overlay::More) => Some(more::rows(page, is_narrow)),
-        _ => forms.take_if(|_| is_narrow),
-    };
+    let rows = (open == Some(&Overlay::More)).then(|| more::rows(page, is_narrow));
     let sharer = if is_narrow { "more" } else { "share-menu" };
     let menu = |id, class, label, opens, rows| {
         let is_sharing = open == Some(&Overlay::Share) && id == sharer;
@@ -57,7 +53,7 @@ pub(crate) fn header(ui: &Ui, page: &Page, x: &'static Texts) -> Html {
             { language(ui, x) }
             // No link holds the reader's files, and a table has its own button.
             if page.desk.has_script() {
-                { menu("share-menu", "wide", x.share, Overlay::Share, forms) }
+                { menu("share-menu", "wide", x.share, Overlay::Share, None) }
             }
             { menu("more", "quiet opens", x.more, Overlay::More, rows) }
         </header>

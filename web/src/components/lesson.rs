@@ -20,10 +20,11 @@ pub(crate) fn LessonPanel() -> Html {
     let (ui, x) = use_ui();
     let view = use_view(Query::Lesson);
     let panel = use_node_ref();
-    let (step, answered) = match &*view {
+    let (step, answered, hints, is_reached) = match &*view {
         View::Lesson(lesson) => {
             let answered = lesson.bets.iter().filter(|(_, guess)| guess.is_some()).count();
-            ((lesson.number, lesson.step.0), answered)
+            let is_reached = Goal::are_reached(&lesson.goals);
+            ((lesson.number, lesson.step.0), answered, lesson.hints.len(), is_reached)
         }
         _ => Default::default(),
     };
@@ -34,24 +35,19 @@ pub(crate) fn LessonPanel() -> Html {
             dom::focus("[data-testid=lesson] h2");
         }
     });
+    // Where the lesson scrolls, what is new would be below what can be seen.
     let shown = panel.clone();
-    use_effect_with(answered, move |answered| {
-        // Where the lesson scrolls, the answer would be below what can be seen.
-        let Some(panel) = shown.cast::<HtmlElement>() else { return };
-        let question = panel.query_selector_all("[data-testid=bet]").ok();
-        let question = question.and_then(|all| all.get(answered.checked_sub(1)? as u32));
-        if let Some(question) = question.and_then(|node| node.dyn_into::<HtmlElement>().ok()) {
-            panel.set_scroll_top(question.offset_top() - panel.offset_top());
-        }
+    use_effect_with((answered, is_reached), move |(answered, is_reached)| {
+        let news = if *is_reached { ".result" } else { "[data-testid=bet]" };
+        scroll_to(&shown, news, if *is_reached { Some(0) } else { answered.checked_sub(1) });
     });
+    use_effect_with(hints, |_| dom::bring_into_sight(".lesson .hints li:last-child"));
     let View::Lesson(lesson) = &*view else { return Html::default() };
-    let say = |msg: Learn| ui.say(Msg::Learn(msg));
     let goal = |goal: &Goal| goal_line(goal, x);
     let bets = lesson.bets.iter().enumerate();
     let bets = bets.map(|(place, bet)| question(&ui, place, bet, x));
     let hints = lesson.hints.iter().map(|hint| item(hint));
     let has_goal = !lesson.goals.is_empty();
-    let is_reached = Goal::are_reached(&lesson.goals);
     let (number, steps) = lesson.step;
     let is_over = lesson.finished
         && (lesson.number + 1, number) == (lesson.all.len(), steps)
@@ -67,6 +63,7 @@ pub(crate) fn LessonPanel() -> Html {
             { blocks(&lesson.text) }
             { for bets }
             if lesson.asks_about_other { <p class="muted">{ x.lesson_other_script }</p> }
+            if lesson.is_linked { <p class="muted">{ x.lesson_linked }</p> }
             if has_goal {
                 <ul class="goals">{ for lesson.goals.iter().map(goal) }</ul>
                 { code(&lesson.goals, x) }
@@ -74,34 +71,48 @@ pub(crate) fn LessonPanel() -> Html {
             <div role="status">
                 if !lesson.hints.is_empty() { <ul class="hints">{ for hints }</ul> }
             </div>
-            <div role="status">
+            <div role="status" class="result">
                 if is_reached { <p class="right">{ x.lesson_reached }</p> }
                 { blocks(&lesson.after) }
                 if is_over { <p>{ x.lesson_over }</p> }
             </div>
-            <div class="steps">
-                if has_goal && !is_reached {
-                    if lesson.has_more_hints {
-                        <button onclick={say(Learn::Hint)} data-testid="hint">
-                            { x.lesson_hint }
-                        </button>
-                    }
-                    <button onclick={say(Learn::Solve)} data-testid="solve">
-                        { x.lesson_solve }
-                    </button>
-                }
-                if has_goal || lesson.asks_about_other {
-                    <button onclick={say(Learn::Reset)} title={x.lesson_reset_help}
-                        data-testid="reset">{ x.lesson_reset }</button>
-                }
-                if let Some(is_other) = lesson.next {
-                    <button class={lesson.finished.then_some("primary")} data-testid="next-step"
-                        onclick={say(Learn::Next)}>
-                        { if is_other { x.lesson_next } else { x.lesson_continue } }
-                    </button>
-                }
-            </div>
+            { buttons(&ui, lesson, x) }
         </section>
+    }
+}
+
+/// Scrolls only the panel, since the reader may be typing below it.
+fn scroll_to(panel: &NodeRef, selector: &str, index: Option<usize>) -> Option<()> {
+    let panel = panel.cast::<HtmlElement>()?;
+    let part = panel.query_selector_all(selector).ok()?.get(index? as u32)?;
+    panel.set_scroll_top(part.dyn_into::<HtmlElement>().ok()?.offset_top() - panel.offset_top());
+    Some(())
+}
+
+/// Each button keeps its place, so that a repeated click never reaches "Show me".
+fn buttons(ui: &Ui, lesson: &Lesson, x: &'static Texts) -> Html {
+    let say = |msg: Learn| ui.say(Msg::Learn(msg));
+    let has_goal = !lesson.goals.is_empty();
+    html! {
+        <div class="steps">
+            if has_goal {
+                <button onclick={say(Learn::Hint)} data-testid="hint"
+                    aria-disabled={(!lesson.has_more_hints).then_some("true")}>
+                    { x.lesson_hint }
+                </button>
+                <button onclick={say(Learn::Solve)} data-testid="solve">{ x.lesson_solve }</button>
+            }
+            if has_goal || lesson.asks_about_other {
+                <button onclick={say(Learn::Reset)} title={x.lesson_reset_help}
+                    data-testid="reset">{ x.lesson_reset }</button>
+            }
+            if let Some(is_other) = lesson.next {
+                <button class={classes!("next", lesson.finished.then_some("primary"))}
+                    onclick={say(Learn::Next)} data-testid="next-step">
+                    { if is_other { x.lesson_next } else { x.lesson_continue } }
+                </button>
+            }
+        </div>
     }
 }
 
@@ -158,7 +169,7 @@ fn goal_line(goal: &Goal, x: &'static Texts) -> Html {
     html! {
         <li {class}>
             <span aria-hidden="true">{ sign }</span>
-            <span>{ &goal.text }</span>
+            <span>{ &goal.sentence }</span>
             if !goal.found.is_empty() {
                 <small>{ x.lesson_found(&goal.found) }</small>
             }
@@ -169,7 +180,7 @@ fn goal_line(goal: &Goal, x: &'static Texts) -> Html {
 /// The goals in the script language, folded at first.
 fn code(goals: &[Goal], x: &'static Texts) -> Html {
     let lines = goals.iter().filter(|goal| !goal.code.is_empty());
-    let lines = lines.map(|goal| format!("expect {}\n", goal.code));
+    let lines = lines.map(|goal| format!("{}\n", goal.code));
     html! {
         <details>
             <summary>{ x.lesson_code }</summary>

@@ -6,7 +6,7 @@ use super::losses::LossesPanel;
 use super::views;
 use crate::browser::single;
 use crate::i18n::{self, Texts};
-use crate::msg::{Desk, Msg, Overlay, Tab, Theme};
+use crate::msg::{Desk, Msg, Overlay, Tab, Theme, TourMove};
 use crate::view::Page;
 use yew::prelude::*;
 
@@ -50,19 +50,23 @@ fn looks(page: &Page, x: &'static Texts) -> Vec<Row> {
         let msg = if page.editing { Msg::Tab(page.tab) } else { Msg::ShowScript };
         Row::Item(Item::new("tab-script", [x.tab_script, ""], msg).chosen(page.editing))
     });
-    tabs.map(|tab| views::row(tab, page.tab, x)).chain(script).collect()
+    let present = (page.lesson.is_none() && page.run.is_some())
+        .then(|| command("present-row", [x.present, ""], Msg::Tour(TourMove::Present)));
+    tabs.map(|tab| views::row(tab, page.tab, x)).chain(script).chain(present).collect()
 }
 
 fn experiments(page: &Page, x: &'static Texts) -> Vec<Row> {
     let Some(run) = page.run.as_ref().filter(|_| !page.guessing) else { return Vec::new() };
     let (lang, is_free) = (page.appearance.lang, !page.learning);
     let (diff, sweep) = (highwater_words::diff(lang), highwater_words::sweep(lang));
+    let safety = highwater_words::safety(lang);
     let row = |id: &'static str, words, msg| Row::Item(Item::new(id, words, msg));
     let all = [
         (run.has_harms, row("advise", [x.advice_more, ""], Msg::Advise)),
         (is_free, row("pin", [diff.pin, diff.pin_help], Msg::Pin(true))),
         (is_free, row("sweep", [sweep.title, ""], Msg::Sweep(Vec::new()))),
         (is_free, row("losses", [x.losses, ""], open(Overlay::Losses))),
+        (is_free, row("checklist", [safety.title, ""], open(Overlay::Checklist))),
         (page.lesson.is_none(), views::row(Tab::Compare, page.tab, x)),
     ];
     all.into_iter().filter_map(|(is_offered, row)| is_offered.then_some(row)).collect()

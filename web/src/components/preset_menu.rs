@@ -13,7 +13,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// What the arrow keys move through.
-const ITEMS: &str = "input[type=search], [data-item]";
+const ITEMS: &str = "input[type=search], [data-item]:not(details:not([open]) li *)";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct PresetMenuProps {
@@ -76,12 +76,22 @@ fn List(props: &ListProps) -> Html {
     };
     let View::Scripts(scripts) = &*view else { return Html::default() };
     let found = !words.is_empty();
-    let group = |(title, all): &(AttrValue, Vec<Example>)| {
+    let group = |(place, (title, all)): (usize, &(AttrValue, Vec<Example>))| {
         let items = all.iter().map(|example| item(&ui, example, found));
-        html! { <><h2>{ title }</h2><ul class="examples">{ for items }</ul></> }
+        let items = html! { <ul class="examples">{ for items }</ul> };
+        html! {
+            if place == 0 {
+                <h2>{ title }</h2>{ items }
+            } else {
+                <details open={all.iter().any(|example| example.current)}>
+                    <summary data-item="">{ title }{ " " }<small>{ all.len() }</small></summary>
+                    { items }
+                </details>
+            }
+        }
     };
     // A single node for all groups, so that the field before it keeps its place and the focus.
-    let examples: Html = scripts.examples.iter().map(group).collect();
+    let examples: Html = scripts.examples.iter().enumerate().map(group).collect();
     let new = ui.say(Msg::Own(Own::New));
     let import = {
         let on = ui.on.clone();

@@ -1,29 +1,39 @@
 //! The menu "Share": a title, a note, and the ways in which what is shown leaves the page.
 
-use super::dropdown::{Item, Row};
+use super::dialogs::Dialog;
 use crate::browser::dom;
 use crate::i18n::Texts;
 use crate::msg::{Field, Msg, Overlay, Share};
-use crate::store::{use_popup, use_ui, use_view};
+use crate::store::{Ui, use_popup, use_ui, use_view};
 use crate::view::{NOTE_MAX, Query, Sharing, TITLE_MAX, View};
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The rarer forms.
-pub(crate) fn other_formats(x: &'static Texts) -> Vec<Row> {
-    let form = |id: &'static str, words, form| Row::Item(Item::new(id, words, Msg::Share(form)));
-    vec![
-        form("png", [x.save_png, ""], Share::Png),
-        form("svg", [x.save_svg, ""], Share::Svg),
-        form("slide-png", [x.save_slide_png, x.save_slide_png_help], Share::SlidePng),
-        form("slide", [x.save_slide, x.save_slide_help], Share::Slide),
-        form("animation", [x.save_animation, ""], Share::Animation),
-        Row::Remark(x.pictures_carry),
-        Row::Line,
-        form("page", [x.save_page, ""], Share::Page),
-        form("markdown", [x.copy_markdown, x.copy_markdown_help], Share::Markdown),
-        form("mdx", [x.copy_mdx, ""], Share::Mdx),
-    ]
+/// The rarer forms: a row for each kind, and a button for each of its formats.
+pub(crate) fn other_formats(ui: &Ui, x: &'static Texts) -> Html {
+    let rows: [(_, &[_]); 5] = [
+        (x.format_picture, &[("png", "PNG", Share::Png), ("svg", "SVG", Share::Svg)]),
+        (x.format_slide, &[("slide-png", "PNG", Share::SlidePng), ("slide", "SVG", Share::Slide)]),
+        (x.format_animation, &[("animation", "SVG", Share::Animation)]),
+        (x.format_page, &[("page", "HTML", Share::Page)]),
+        (x.format_docs, &[("markdown", "Markdown", Share::Markdown), ("mdx", "MDX", Share::Mdx)]),
+    ];
+    let row = |(kind, formats): (&'static str, &[(&'static str, &'static str, Share)])| {
+        let button = |&(id, name, form): &(&'static str, &'static str, Share)| {
+            html! { <button onclick={ui.say(Msg::Share(form))} data-act={id}>{ name }</button> }
+        };
+        html! {
+            <div role="group" aria-label={kind}>
+                <span>{ kind }</span>{ for formats.iter().map(button) }
+            </div>
+        }
+    };
+    html! {
+        <Dialog class="formats" title={x.other_formats} id="formats">
+            { for rows.map(row) }
+            <p class="muted">{ x.pictures_carry }</p>
+        </Dialog>
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -46,6 +56,12 @@ pub(crate) fn SharePanel(props: &SharePanelProps) -> Html {
     let link = |id: &'static str, words, msg| {
         html! { <button class="link" onclick={ui.say(msg)} data-act={id}>{ words }</button> }
     };
+    // The dialog gives the focus back to where it was.
+    let sharer = opener.clone();
+    let formats = ui.on.reform(move |_| {
+        dom::focus(&sharer);
+        Msg::Open(Some(Overlay::Formats))
+    });
     let title = if let View::Title(title) = &*title { title.as_str() } else { "" };
     let caveats = if let View::SharingCaveats(words) = &*caveats { words.as_str() } else { "" };
     html! {
@@ -64,7 +80,9 @@ pub(crate) fn SharePanel(props: &SharePanelProps) -> Html {
             <div class="further">
                 { link("gif", x.save_gif, Msg::Share(Share::Gif)) }
                 { link("html", x.embed, Msg::Share(Share::Html)) }
-                { link("formats", x.other_formats, Msg::Open(Some(Overlay::Formats))) }
+                <button class="link" onclick={formats} data-act="formats">
+                    { x.other_formats }
+                </button>
             </div>
         </div>
     }

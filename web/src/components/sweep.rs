@@ -109,18 +109,19 @@ impl Component for SweepPanel {
 
     fn view(&self, context: &Context<Self>) -> Html {
         let ui = &context.props().ui;
-        let t = highwater_words::texts(ui.lang);
+        // `highwater_words::texts` would put the code for every table of texts into the first load.
+        let (t, bring) = (highwater_words::sweep(ui.lang), highwater_words::bring(ui.lang));
         html! {
             <div class="panel banner before-table" role="status">
                 if self.has_failed {
-                    { t.sweep.not_loaded }
+                    { t.not_loaded }
                     <button onclick={context.link().callback(|_| Heard::Again)} data-testid="again">
-                        { t.bring.try_again }
+                        { bring.try_again }
                     </button>
                 } else {
-                    <progress aria-label={t.sweep.running}></progress>
+                    <progress aria-label={t.running}></progress>
                 }
-                <button onclick={ui.say(Msg::Desk(Desk::Script))}>{ t.page.close }</button>
+                <button onclick={ui.say(Msg::Desk(Desk::Script))}>{ highwater_words::page(ui.lang).close }</button>
             </div>
         }
     }

@@ -64,6 +64,10 @@ pub(crate) fn TourPanel(props: &TourProps) -> Html {
                     data-playing={tour.is_playing.to_string()}>
                     { icon(if tour.is_playing { Icon::Pause } else { Icon::Play }) }{ &tour.go }
                 </button>
+                if !ui.embed {
+                    <button onclick={ui.say(Msg::Tour(TourMove::Present))} class="present"
+                        data-testid="present">{ x.present }</button>
+                }
                 if props.is_receiving {
                     <button onclick={leave} data-testid="change-it">{ x.change_it }</button>
                 }

@@ -52,6 +52,9 @@ pub(crate) fn VerdictPanel(props: &VerdictProps) -> Html {
                 <p class={if is_replaced { "second" } else { "remarks" }} role="status"
                     data-testid="no-effect">{ why }</p>
             }
+            if let Next::Harden { remark, .. } = &verdict.next && !remark.is_empty() {
+                <p class="remarks next-failure" role="status">{ prose(remark) }</p>
+            }
             if verdict.needs_remarks { { remarks(&ui, verdict) } }
             if !ui.embed { { failures(&ui, verdict, x) } }
         </section>
@@ -163,6 +166,10 @@ fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
         Next::Late => why(x.why_late),
         Next::Learn | Next::Normal => why(x.why_ask),
         Next::Wait => html! { <span class="muted finding">{ x.finding_fix }</span> },
+        Next::Testing => {
+            html! { <span class="muted finding">{ highwater_words::safety(ui.lang).testing }</span> }
+        }
+        Next::Harden { words, msg, .. } => primary("harden", words, msg.clone()),
         Next::Ask => primary("cure-ask", x.advice_ask, Msg::Advise),
         Next::Prevent(fix) => {
             let words = fix.short().map_or(x.try_fix.to_owned(), |it| x.try_with(it));

@@ -4,6 +4,7 @@
 //! workers run its jobs (`web/js/src/sweeping.js`).
 
 mod queue;
+pub mod safety;
 mod sheet;
 #[cfg(test)]
 mod tests;

@@ -41,13 +41,14 @@ const ALLOWED: &[(&str, &str)] = &[
          lookup incident conformance live wasm trials image series sweep",
     ),
     ("web-messages", "words protocol scenario explain lesson chart"),
+    ("web-sweeps", "words sim scenario sweep web-messages"),
+    // Only its tests need `web-sweeps`.
     (
         "web-engine",
         "words protocol sim scenario search compare explain report lesson chart web-messages \
-         series",
+         series web-sweeps",
     ),
     ("web-readers", "words protocol scenario import chart image lookup incident web-messages"),
-    ("web-sweeps", "words sim scenario sweep web-messages"),
     ("web", "words protocol web-messages web-sweeps"),
     ("bench", "words protocol sim scenario import search explain report incident sweep trials"),
     ("bindgen", ""),

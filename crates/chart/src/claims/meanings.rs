@@ -55,7 +55,8 @@ fn of_node(value: &OfNode) -> Term {
 fn of_replica(value: &OfReplica) -> Term {
     use OfReplica::*;
     match value {
-        Leader => Term::Leader,
+        Leader(None) => Term::Leader,
+        Leader(Some(_)) | Epoch { .. } | AsksForEnd(_) | EndsEpoch(..) => Term::Epoch,
         Follower | CopiesFrom(_) | AsksFor(_) | Confirms(_) => Term::Follower,
         CatchingUp | OutOfSync => Term::OutOfSync,
         Unassigned | State(_) | Lane(..) => Term::Replica,
@@ -65,7 +66,7 @@ fn of_replica(value: &OfReplica) -> Term {
         Assigned(Assignment::Eligible) => Term::Eligible,
         Assigned(_) => Term::Move,
         Throttled(_) => Term::Slow,
-        MayNotLead | ElectedUncleanly => Term::UncleanElection,
+        MayNotLead | AwaitsUncleanElection(_) | ElectedUncleanly => Term::UncleanElection,
         ElectedBehind(_) | LastKnownLeader => Term::Election,
         NotCommitted(_) => Term::Uncommitted,
         LogEnd(_) | StaysAt(_) => Term::Record,

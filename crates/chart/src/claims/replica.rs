@@ -4,13 +4,14 @@ use super::{Phrasing, Statement};
 use crate::shapes::Class;
 use crate::words::{band_names, listed};
 use highwater_protocol::metadata::PartitionRegistration;
-use highwater_protocol::{Acks, Event, NodeId, Offset, Time};
+use highwater_protocol::{Acks, Event, LeaderEpoch, NodeId, Offset, Time};
 use highwater_sim::probe::Countdown;
 use highwater_words::{Wordings, bytes, count};
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum OfReplica {
-    Leader,
+    /// With its epoch, once the partition has had several.
+    Leader(Option<LeaderEpoch>),
     Follower,
     /// Outside the ISR, and it gets records.
     CatchingUp,
@@ -31,6 +32,8 @@ pub enum OfReplica {
     /// In bytes a second.
     Throttled(u64),
     MayNotLead,
+    /// It is out of sync, and unclean elections were allowed after the partition lost its leader.
+    AwaitsUncleanElection(Countdown),
     /// It isn't running, and would be elected if it were.
     AwaitedLeader,
     /// By how many committed records.
@@ -69,6 +72,16 @@ pub enum OfReplica {
     /// It has another record than the leader at this offset, and will keep it.
     Differs(Offset),
     ReadBy(u16),
+    /// Its records from `start` up to `end` were written in this leader epoch.
+    Epoch {
+        epoch: LeaderEpoch,
+        start: Offset,
+        end: Offset,
+    },
+    /// It asks its leader where the epoch of its last record ends.
+    AsksForEnd(LeaderEpoch),
+    /// It answers that the epoch ends before this offset in its own log.
+    EndsEpoch(LeaderEpoch, Offset),
 }
 
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -110,7 +123,14 @@ impl OfReplica {
         use OfReplica::*;
         let Phrasing { flow, chart, .. } = with;
         match *self {
-            Leader => flow.the_leader.into(),
+            Leader(None) => flow.the_leader.into(),
+            Leader(Some(epoch)) => {
+                vec![flow.leader_in(&count(epoch)), flow.the_leader.into()].into()
+            }
+            Epoch { epoch, .. } => flow.epoch_wordings(&count(epoch)),
+            AsksForEnd(epoch) => flow.epoch_question_wordings(&count(epoch)),
+            EndsEpoch(epoch, end) => flow.epoch_answer_wordings(&count(epoch), &count(end)),
+            AwaitsUncleanElection(timer) => flow.awaits_unclean_wordings(&with.left(timer)),
             Follower => flow.follower.into(),
             CatchingUp => chart.catching_up.into(),
             OutOfSync => flow.cell_out_wordings(),

@@ -10,7 +10,6 @@ use highwater_protocol::metadata::{MetadataRecord, PartitionRegistration};
 use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{ErrorCode, NodeId, PartitionId, RecordBatch};
 use highwater_sim::Mail;
-use std::collections::BTreeMap;
 
 /// How much a message matters.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -34,7 +33,7 @@ pub(crate) fn captions(mail: &[Mail], subject: &Subject) -> Vec<Option<Caption>>
     let mut listener = Listener { subject, watermarks: SortedMap::new() };
     let mut all: Vec<Option<Caption>> = mail.iter().map(|mail| listener.caption(mail)).collect();
     // A fetch matters as much as its answer.
-    let mut answers: BTreeMap<(Connection, u32), Importance> = BTreeMap::new();
+    let mut answers: SortedMap<(Connection, u32), Importance> = SortedMap::new();
     for (mail, caption) in mail.iter().zip(&all) {
         if let (Message::FetchResponse(_), Some(caption)) = (&mail.envelope.message, caption) {
             let key = (mail.envelope.connection, mail.envelope.correlation);

@@ -106,7 +106,7 @@ impl ClusterPicture {
             Reason::Trip(Kind::Acknowledge) => words.step_acknowledge_wordings(),
             Reason::Trip(Kind::Refuse) => words.step_refuse.into(),
             Reason::Trip(Kind::Read) => words.step_read_wordings(),
-            Reason::Failure | Reason::Trip(Kind::Heartbeat) => return None,
+            Reason::Failure | Reason::Trip(_) => return None,
         })
     }
 

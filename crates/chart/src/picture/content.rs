@@ -2,6 +2,7 @@
 
 mod brokers;
 mod controllers;
+mod epochs;
 pub(crate) mod grid;
 mod harm;
 mod instant;
@@ -110,6 +111,8 @@ pub(crate) struct Row {
     pub behind: Option<Bracket>,
     /// Acknowledged records that are neither committed nor in another log.
     pub alone: Option<Bracket>,
+    /// The latest leader epochs of its records, the oldest first.
+    pub epochs: Vec<Bracket>,
     /// The most urgent first.
     pub notes: Vec<Note>,
 }

@@ -4,6 +4,7 @@ mod brokers;
 mod caption;
 mod cards;
 mod cells;
+mod epochs;
 mod grid;
 mod labels;
 mod messages;

@@ -100,6 +100,9 @@ pub(crate) struct Facts {
     /// Where two replicas have different records in the end, for good.
     pub diverged: Vec<([NodeId; 2], Range<Offset>)>,
     pub falls: Vec<Fall>,
+    /// When the partition first had a leader in another epoch. `None` before Kafka 0.11, whose
+    /// logs have no epochs.
+    pub second_epoch: Option<Time>,
     pub traffic: Traffic,
 }
 
@@ -113,7 +116,13 @@ impl Facts {
                 found.offsets.iter().map(|(first, last)| (found.replicas, *first..last + 1)),
             );
         }
+        let mut led = own.changes.iter().filter(|it| it.2.registration.leader.is_some());
+        let first = led.next().map(|it| it.2.registration.leader_epoch);
+        let second = led.find(|it| Some(it.2.registration.leader_epoch) != first);
         Facts {
+            second_epoch: second
+                .map(|it| it.0)
+                .filter(|_| run.schedule().features.leader_epoch_cache),
             partition,
             cast: Cast::new(run, ledger, own, false),
             losses: Losses::new(run, ledger, Some(partition)),

@@ -72,6 +72,11 @@ fn steps(needs: &Needs, width: f64) -> Vec<Step> {
     if needs.has_heartbeats {
         return vec![step(roomy, first, false), step(panes::ROW_WITH_NOTE, first, false)];
     }
+    if needs.is_presented {
+        let rows = [(ROW, false), (panes::ROW_WITH_NOTE, false), (tight, false), (ROW_TIGHT, true)];
+        let rows = rows.into_iter().chain([(ROW_LEAST, true)]);
+        return rows.map(|(row, is_tight)| step(row, Style::None, is_tight)).collect();
+    }
     vec![
         step(roomy, first, false),
         step(panes::ROW_WITH_NOTE, first, false),

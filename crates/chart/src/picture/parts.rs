@@ -26,13 +26,17 @@ pub(crate) enum Part {
     Heartbeats,
     /// Lost and truncated records.
     Lost,
+    /// Leader epochs, and the question and answer that decide a truncation.
+    Epochs,
     /// The small chart compares the run with a majority quorum. The whole picture doesn't.
     Majority,
     /// All that has no name. Only the whole picture has it.
     Details,
+    /// What only the rest of the script or of the run can tell. It has no name either.
+    Future,
 }
 
-const NAMES: [(&str, Part); 13] = [
+const NAMES: [(&str, Part); 14] = [
     ("brokers", Part::Brokers),
     ("producers", Part::Producers),
     ("consumers", Part::Consumers),
@@ -45,15 +49,16 @@ const NAMES: [(&str, Part); 13] = [
     ("controller", Part::Controller),
     ("heartbeats", Part::Heartbeats),
     ("lost", Part::Lost),
+    ("epochs", Part::Epochs),
     ("majority", Part::Majority),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Parts(u16);
+pub struct Parts(u32);
 
 impl Parts {
     pub const ALL: Parts = Parts(
-        !(1 << Part::Latency as u16 | 1 << Part::Heartbeats as u16 | 1 << Part::Majority as u16),
+        !(1 << Part::Latency as u32 | 1 << Part::Heartbeats as u32 | 1 << Part::Majority as u32),
     );
 
     /// Reads names with spaces or commas between them.
@@ -61,21 +66,25 @@ impl Parts {
     /// # Errors
     /// A sentence about the first name that is none.
     pub fn parse(names: &str, lang: Lang) -> Result<Parts, String> {
-        let mut chosen = 1 << Part::Brokers as u16;
+        let mut chosen = 1 << Part::Brokers as u32;
         for name in names.split([' ', ',', '\n']).filter(|name| !name.is_empty()) {
             let Some((_, part)) = NAMES.iter().find(|(known, _)| *known == name) else {
                 let all = NAMES.map(|(name, _)| name).join(", ");
                 return Err(texts(lang).page.figure_no_part(name, &all));
             };
-            chosen |= 1 << *part as u16;
+            chosen |= 1 << *part as u32;
             if *part == Part::Heartbeats {
-                chosen |= 1 << Part::Controller as u16;
+                chosen |= 1 << Part::Controller as u32;
             }
         }
         Ok(Parts(chosen))
     }
 
+    pub(crate) fn without(self, part: Part) -> Parts {
+        Parts(self.0 & !(1 << part as u32))
+    }
+
     pub(crate) fn has(self, part: Part) -> bool {
-        self.0 & (1 << part as u16) != 0
+        self.0 & (1 << part as u32) != 0
     }
 }

@@ -54,8 +54,12 @@ impl Timed {
         matches!(&self.event, Event::Message(trip) if trip.kind == Kind::Send)
     }
 
+    /// Whether it is a step whichever record is followed.
     fn is_moment(&self) -> bool {
-        matches!(self.event, Event::Moment)
+        match &self.event {
+            Event::Message(trip) => matches!(trip.kind, Kind::AskEpoch(_) | Kind::EndEpoch(_)),
+            event => matches!(event, Event::Moment),
+        }
     }
 }
 
@@ -269,6 +273,8 @@ impl ClusterPicture {
                     Kind::Read => words.reads(to, records, from),
                     Kind::Refuse => words.answers_error(from, to),
                     Kind::Heartbeat => words.sends_heartbeat(from),
+                    Kind::AskEpoch(epoch) => words.asks_epoch(from, to, &count(epoch)),
+                    Kind::EndEpoch(epoch) => words.ends_epoch(from, to, &count(epoch), &count(end)),
                 };
                 if trip.stops[1].1 < 1.0 { words.held(&text) } else { text }
             }

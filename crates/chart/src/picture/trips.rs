@@ -4,8 +4,10 @@ use super::facts::Facts;
 use super::parts::Part;
 use super::rendered::Party;
 use super::{ClusterPicture, Motion};
-use highwater_protocol::message::{Message, RequestId, ZooKeeperRequest};
-use highwater_protocol::{ErrorCode, Micros, NodeId, Offset, PartitionId, RecordBatch, Time};
+use highwater_protocol::message::{EpochEndOffset, Message, RequestId, ZooKeeperRequest};
+use highwater_protocol::{
+    ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId, RecordBatch, Time,
+};
 use highwater_sim::view::MessageView;
 use highwater_sim::{Mail, MailFate, Run};
 use std::cell::{OnceCell, RefCell};
@@ -30,6 +32,11 @@ pub(crate) enum Kind {
     /// Records for a consumer.
     Read,
     Heartbeat,
+    /// A follower names the epoch of its last record. Since Kafka 2.7 every fetch does, so only
+    /// one that the leader answers with the end of an epoch counts.
+    AskEpoch(LeaderEpoch),
+    /// The leader's answer. The trip's offsets end where the epoch does.
+    EndEpoch(LeaderEpoch),
 }
 
 impl Kind {
@@ -39,7 +46,13 @@ impl Kind {
             Kind::Confirm => Part::Fetches,
             Kind::Acknowledge | Kind::Refuse => Part::Acks,
             Kind::Heartbeat => Part::Heartbeats,
+            Kind::AskEpoch(_) | Kind::EndEpoch(_) => Part::Epochs,
         }
+    }
+
+    /// Whether it goes from a follower to its leader.
+    pub(crate) fn is_request(self) -> bool {
+        matches!(self, Kind::Confirm | Kind::AskEpoch(_))
     }
 }
 
@@ -115,17 +128,28 @@ impl Traffic {
 
     /// In the order of sending.
     pub(crate) fn between(&self, run: &Run, from: Time, to: Time) -> Vec<Trip> {
-        let to = to.min(run.now());
+        // Only its answer shows that a fetch was a question, so the replay goes on for that.
+        let replicas =
+            run.history().partition(self.partition).into_iter().flat_map(|it| &it.replicas);
+        let mut truncations = replicas.flat_map(|it| &it.truncations);
+        let is_near = truncations.any(|it| (to..to + self.stretch * 3).contains(&it.0));
+        let to = if is_near { to + self.stretch } else { to }.min(run.now());
         let at_end: OnceCell<Vec<MessageView>> = OnceCell::new();
         let mut supplied: Vec<Party> = Vec::new();
         let mut trips = Vec::new();
-        for mail in run.mail_between(from, to) {
+        let mails = run.mail_between(from, to);
+        let questions = Vec::from_iter(mails.iter().filter_map(|it| answered(it, self.partition)));
+        for mail in &mails {
             let envelope = &mail.envelope;
             let ends = (envelope.sender(), envelope.receiver());
             let (sender, receiver) = (party(run, ends.0), party(run, ends.1));
-            let Some((kind, offsets)) = load(&envelope.message, self.partition, receiver) else {
-                continue;
-            };
+            let (connection, correlation) = (envelope.connection, envelope.correlation);
+            let request = RequestId { connection, correlation };
+            let is_question = questions.contains(&(ends.0, request));
+            let between = (sender, receiver);
+            let load = about_epoch(&envelope.message, self.partition, between, is_question)
+                .or_else(|| load(&envelope.message, self.partition, receiver));
+            let Some((kind, offsets)) = load else { continue };
             match kind {
                 Kind::Heartbeat if !self.has_heartbeats => continue,
                 Kind::Copy => supplied.push(receiver),
@@ -138,15 +162,14 @@ impl Traffic {
                 let own = all.iter().find(|it| (it.from, it.to) == ends && it.sent == mail.sent);
                 own.map_or(Time::NEVER, |own| own.arrives)
             };
-            let (connection, correlation) = (envelope.connection, envelope.correlation);
-            let stop = stop(&mail, due);
+            let stop = stop(mail, due);
             let arrives = if stop.1 < 1.0 { Time::NEVER } else { stop.0 };
             trips.push(Trip {
                 kind,
                 from: sender,
                 to: receiver,
                 offsets,
-                request: Some(RequestId { connection, correlation }),
+                request: Some(request),
                 batch: produced(&envelope.message, self.partition),
                 stops: [(mail.sent, 0.0), stop],
                 ended: mail.ended().unwrap_or(arrives),
@@ -196,6 +219,45 @@ fn party(run: &Run, node: NodeId) -> Party {
         _ if run.program_node() == Some(node) => Party::Program,
         _ => Party::Broker(node),
     }
+}
+
+/// Where a response to a fetch says that a follower's log diverges.
+fn diverging(message: &Message, id: PartitionId) -> Option<EpochEndOffset> {
+    let Message::FetchResponse(response) = message else { return None };
+    response.partitions.iter().find(|it| it.partition == id)?.diverging_epoch
+}
+
+/// The follower and the fetch that such a response is for.
+fn answered(mail: &Mail, id: PartitionId) -> Option<(NodeId, RequestId)> {
+    let (connection, correlation) = (mail.envelope.connection, mail.envelope.correlation);
+    diverging(&mail.envelope.message, id)?;
+    Some((mail.envelope.receiver(), RequestId { connection, correlation }))
+}
+
+/// A question or an answer between two brokers on where an epoch ends.
+fn about_epoch(
+    message: &Message,
+    id: PartitionId,
+    between: (Party, Party),
+    is_question: bool,
+) -> Option<(Kind, Range<Offset>)> {
+    let (Party::Broker(_), Party::Broker(_)) = between else { return None };
+    let end = match message {
+        Message::FetchRequest(request) if is_question => {
+            let own = request.partitions.iter().find(|it| it.partition == id)?;
+            return Some((Kind::AskEpoch(own.last_fetched_epoch), 0..0));
+        }
+        Message::OffsetsForLeaderEpochRequest(request) if request.partition == id => {
+            return (request.leader_epoch >= 0)
+                .then_some((Kind::AskEpoch(request.leader_epoch), 0..0));
+        }
+        Message::OffsetsForLeaderEpochResponse(response) if response.partition == id => {
+            response.end
+        }
+        _ => diverging(message, id)?,
+    };
+    let is_known = end.leader_epoch >= 0 && end.end_offset >= 0;
+    is_known.then_some((Kind::EndEpoch(end.leader_epoch), end.end_offset..end.end_offset))
 }
 
 /// What a message has for a partition, if it is drawn.

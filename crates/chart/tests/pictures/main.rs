@@ -24,6 +24,7 @@ mod meanings;
 mod messages;
 mod overview;
 mod parts;
+mod presented;
 mod program;
 mod readout;
 mod scenes;

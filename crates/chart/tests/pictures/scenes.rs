@@ -51,8 +51,8 @@ fn a_record_has_the_colour_of_its_state() {
     assert_eq!([cells(&before, "alert"), cells(&before, "pale")], ["9 10", "7 8 7 8 7 8"]);
     assert_says(&before, &["2 acknowledged, only here", "committed (high watermark) 7"]);
     let after = scene(SLOW, 13_600);
-    assert_eq!([cells(&after, "bad"), cells(&after, "grey")], ["9 10", "0 1 2 3 4 5 6 7 8"]);
-    assert_says(&after, &["2 lost", "Start", "elected broker 2"]);
+    assert_eq!([cells(&after, "bad"), cells(&after, "grey")], ["9 10", "0–2 3 4 5 6 7 8"]);
+    assert_says(&after, &["epoch 0", "2 lost", "Start", "elected broker 2"]);
 }
 
 #[test]

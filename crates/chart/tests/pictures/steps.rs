@@ -116,3 +116,30 @@ fn a_running_broker_is_not_said_to_start() {
     let run = run("topic t replicas=[1,2]\nat 1s crash broker 2\nat 2s start brokers 1..2");
     assert!(picture(&run, Time(2_000_000)).contains("At 2 s: broker 2 started"));
 }
+
+#[test]
+fn steps_show_the_question_and_the_answer_before_a_truncation() {
+    let faults = "at 5s cut broker 1 <-> broker 2 for 2s\nat 6s crash broker 1 for 20s\nrun 40s";
+    for (release, rate, link) in [("4.3", 2, 1), ("4.3", 500, 1), ("4.3", 2, 450), ("2.5", 2, 1)] {
+        let run = run(&format!(
+            "kafka {release}\ntopic t replicas=[1,2]\nproducer web acks=1 rate={rate}/s\n\
+             link broker 1 <-> broker 2 latency={link}ms\n{faults}"
+        ));
+        let (time, end, _) = run.history().partitions[0].replicas[0].truncations[0];
+        let before = Time(time.0 - 3_000 * link);
+        let mut steps = walk(&run, before, true, 99);
+        steps.retain(|step| step.text.contains("poch") && step.time <= time);
+        let [question, answer] = &steps[..] else { panic!("{release} {rate}: {steps:#?}") };
+        assert!(
+            question.text.starts_with("Broker 1 asks broker 2: “My last record is from epoch 0.")
+        );
+        let end = highwater_words::count(end);
+        assert!(answer.text.ends_with(&format!("“Epoch 0 ends before offset {end}.”")));
+        assert!(picture(&run, question.time).contains("where does epoch 0 end?"));
+        let drawn = picture(&run, answer.time);
+        for text in [&*format!("epoch 0 ends before {end}"), ">leader, epoch ", ">epoch 0<"] {
+            assert!(drawn.contains(text), "{release} {rate}: {text}");
+        }
+        assert!(!picture(&run, Time(5_500_000)).contains(">epoch"));
+    }
+}

@@ -214,7 +214,7 @@ const WORDS: [(&str, &str); 22] = [
     ("unclean", "unclean"),
     ("partition", "partition"),
     ("group", ""),
-    ("epoch", ""),
+    ("epoch", "truncation"),
     ("fenced", "heartbeat"),
     ("coordinator", ""),
 ];

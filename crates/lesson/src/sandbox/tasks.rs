@@ -1,10 +1,11 @@
 //! The goals of a sandbox. A task is a comment and the `expect` lines below it; further comment
 //! lines are its hint. An `expect` line without a comment is a task of its own.
 
-use crate::goal::goals;
+use crate::goal::{expected, sentence};
 use highwater_explain::Diagnosed;
 use highwater_explain::{Analysis, Verdict};
 use highwater_protocol::{Micros, Time};
+use highwater_scenario::presets::fingerprint;
 use highwater_scenario::{Expectation, Lang, compile, expect};
 use highwater_sim::{Outcome, Run};
 
@@ -14,6 +15,8 @@ pub(super) const HOLD: Micros = Micros::from_secs(3);
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Task {
     pub title: String,
+    /// Tells it from the tasks of other sandboxes, for storing what is done.
+    pub key: u32,
     /// Empty if it has none.
     pub hint: String,
     /// There once the task is done.
@@ -52,9 +55,9 @@ pub(super) fn split(script: &str, lang: Lang) -> (String, Vec<Task>) {
             let mut comments = above.into_iter().filter_map(comment);
             let title = comments.next().map(str::to_owned);
             is_in_task = title.is_some();
-            let sentence = || Some(goals(line, lang).pop()?.sentence);
+            let by_line = || Some(sentence(&expected(line)?, lang));
             tasks.push(Task {
-                title: title.or_else(sentence).unwrap_or_default(),
+                title: title.or_else(by_line).unwrap_or_default(),
                 hint: Vec::from_iter(comments).join(" "),
                 ..Task::default()
             });
@@ -63,7 +66,11 @@ pub(super) fn split(script: &str, lang: Lang) -> (String, Vec<Task>) {
             task.goals += &format!("{}\n", line.trim());
         }
     }
-    (format!("{}\n", kept.join("\n").trim_end()), tasks)
+    let start = format!("{}\n", kept.join("\n").trim_end());
+    for task in &mut tasks {
+        task.key = fingerprint(&format!("{start}{}{}", task.title, task.goals));
+    }
+    (start, tasks)
 }
 
 fn comment(line: &str) -> Option<&str> {

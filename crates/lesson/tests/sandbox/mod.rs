@@ -194,3 +194,17 @@ fn an_author_is_told_what_does_not_fit() {
     }
     assert_eq!(own("expect records lost > 0\n", "web acks=1,all;").unwrap().check(), Ok(()));
 }
+
+#[test]
+fn it_says_when_it_waits_for_the_check_for_unclean_elections() {
+    let mut sandbox = of_article();
+    play(&mut sandbox, "min=1, Crash 2, Crash 3, 15s, Crash 1, 15s, Start 2, 15s");
+    assert_eq!(sandbox.long_wait(), None);
+    play(&mut sandbox, "unclean=true, 2s");
+    assert!(sandbox.long_wait().unwrap().contains("unclean elections only every"));
+    // As the sentence says.
+    play(&mut sandbox, "Crash 2, 1s, Start 2, 15s");
+    assert_eq!((sandbox.long_wait(), done(&sandbox).contains(&5)), (None, true));
+    sandbox.forget_tasks();
+    assert_eq!(done(&sandbox), [0; 0]);
+}

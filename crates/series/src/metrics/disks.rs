@@ -2,20 +2,20 @@
 
 use super::timeline::Steps;
 use crate::GraphKind;
+use highwater_protocol::sorted::{SortedMap, SortedSet};
 use highwater_protocol::{Event, NodeId};
 use highwater_sim::schedule::Action;
 use highwater_sim::{Run, TraceEvent, WorldEvent};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// Directories of a broker, by their places.
-type Dirs = BTreeSet<u8>;
+type Dirs = SortedSet<u8>;
 
 /// Metrics of a broker's log directories. One that holds only the metadata log doesn't count
 /// (`LogManager.offlineLogDirs`). A process that starts without a directory has never had the
 /// replicas in it, and counts the directory only.
 pub(super) fn of_disks(run: &Run, steps: &mut Steps) {
-    let mut dead: BTreeMap<NodeId, Dirs> = BTreeMap::new();
-    let mut reported: BTreeMap<(GraphKind, NodeId), i64> = BTreeMap::new();
+    let mut dead: SortedMap<NodeId, Dirs> = SortedMap::new();
+    let mut reported: SortedMap<(GraphKind, NodeId), i64> = SortedMap::new();
     for (_, fact) in &run.trace().facts {
         let node = fact.node;
         let last = |what| reported.get(&(what, node)).copied().unwrap_or(0);
@@ -27,7 +27,7 @@ pub(super) fn of_disks(run: &Run, steps: &mut Steps) {
             TraceEvent::World(WorldEvent::ProcessUp) => {
                 let spec = run.schedule().broker(node);
                 let places = spec.map_or(0, |broker| broker.config.log_dirs);
-                let missing = dead.entry(node).or_default().range(..places).count();
+                let missing = dead.entry(node).or_default().partition_point(|dir| *dir < places);
                 &[(GraphKind::OfflineDirs, missing as i64)]
             }
             TraceEvent::World(WorldEvent::ProcessDown) => {
@@ -51,7 +51,7 @@ pub(super) fn of_disks(run: &Run, steps: &mut Steps) {
 }
 
 /// Which disks are dead, for the process that starts next.
-fn note(action: &Action, node: NodeId, dead: &mut BTreeMap<NodeId, Dirs>) {
+fn note(action: &Action, node: NodeId, dead: &mut SortedMap<NodeId, Dirs>) {
     let dirs = dead.entry(node).or_default();
     match action {
         Action::FailLogDir { dir, .. } => {
@@ -60,7 +60,7 @@ fn note(action: &Action, node: NodeId, dead: &mut BTreeMap<NodeId, Dirs>) {
         Action::ReplaceLogDir { dir, .. } => {
             dirs.remove(dir);
         }
-        Action::Wipe(_) => dirs.clear(),
+        Action::Wipe(_) => *dirs = Dirs::default(),
         _ => {}
     }
 }

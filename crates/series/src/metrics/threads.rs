@@ -2,14 +2,14 @@
 
 use super::timeline::Steps;
 use crate::GraphKind;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{Event, NodeId, Time, Work};
 use highwater_sim::{Run, TraceEvent};
-use std::collections::BTreeMap;
 
 const SECOND: u64 = 1_000_000;
 
 /// By metric and broker, a value for each second in which something happened.
-type Seconds = BTreeMap<(GraphKind, NodeId), BTreeMap<u64, u64>>;
+type Seconds = SortedMap<(GraphKind, NodeId), SortedMap<u64, u64>>;
 
 /// Kafka keeps averages of the last minute and histograms. Here each value is that of the second
 /// before: how much of the time handlers had nothing to do in percent, and the longest times.

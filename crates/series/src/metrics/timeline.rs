@@ -6,6 +6,7 @@ use super::threads::of_threads;
 use super::{Kind, Metric};
 use crate::GraphKind;
 use highwater_protocol::metadata::PartitionRegistration;
+use highwater_protocol::sorted::SortedMap;
 use highwater_protocol::{ChangeCause, Event, NodeId, PartitionId, Time, order};
 use highwater_scenario::Plan;
 use highwater_sim::{History, PartitionHistory, Process, Run, Series, TraceEvent, WorldEvent};
@@ -21,7 +22,7 @@ pub struct Timeline {
 }
 
 /// Steps of a value: when, and by how much.
-pub(super) type Steps = BTreeMap<(GraphKind, NodeId), Vec<(Time, i64)>>;
+pub(super) type Steps = SortedMap<(GraphKind, NodeId), Vec<(Time, i64)>>;
 
 /// The metrics of a run, in the order of the table, by broker. Those of the controller are
 /// at whoever controls: with ZooKeeper at a broker, and 0 at the others.

@@ -3,7 +3,7 @@
 
 use crate::recording::history::Process;
 use crate::run::Run;
-use crate::waits::{self, Wait, Waiter};
+use crate::waits::{self, Wait, WaitKind, Waiter};
 use crate::world::World;
 use crate::world::connections::Direction;
 use crate::world::layout::Layout;
@@ -160,11 +160,19 @@ impl Probe<'_> {
         waits::chain(self.layout, self.world, self.now, (waiter, partition))
     }
 
+    /// The time until the controller's next check for unclean elections, if the partition waits
+    /// for that.
+    pub fn unclean_election(&self, partition: PartitionId) -> Option<Countdown> {
+        let mut waits = self.chain(Waiter::Partition, partition).into_iter();
+        let timeout = waits.find(|wait| wait.kind == WaitKind::UncleanElection)?.timeout?;
+        Some(Countdown { since: timeout.since, length: timeout.due.since(timeout.since) })
+    }
+
     /// The follower that a consumer reads from, if it doesn't read from the leader (KIP-392).
     pub fn read_replica(&self, consumer: NodeId, id: PartitionId) -> Option<NodeId> {
         let wait =
             self.world.processes[self.layout.process(consumer)?].consumer()?.wait(id, self.now)?;
-        wait.peer().filter(|_| wait.kind == waits::WaitKind::ReadReplica)
+        wait.peer().filter(|_| wait.kind == WaitKind::ReadReplica)
     }
 
     /// How many of a producer's keys belong to a partition, if some do and there are others.

@@ -15,8 +15,8 @@ pub const CONTROLS: [(&str, &[&str]); 4] = [
     (UNCLEAN, &["false", "true"]),
 ];
 
-pub(super) const MINIMUM: &str = "min.insync.replicas";
-pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
+pub(crate) const MINIMUM: &str = "min.insync.replicas";
+pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
 
 /// Brokers, controllers and links, and where the replicas go.
 struct Layout {
@@ -72,7 +72,7 @@ pub fn with_value(text: &str, key: &str, value: &str, lang: Lang) -> Result<Stri
 }
 
 /// The topic of each producer, or else the first topic.
-pub(super) fn written_topics(plan: &Plan) -> impl Iterator<Item = &TopicSpec> {
+pub(crate) fn written_topics(plan: &Plan) -> impl Iterator<Item = &TopicSpec> {
     let producers = &plan.schedule.producers;
     let indices = producers.iter().map(|it| it.topic).chain(producers.is_empty().then_some(0));
     indices.filter_map(|index| plan.schedule.topic_specs().nth(usize::from(index)))
@@ -86,7 +86,7 @@ pub fn value_of(plan: &Plan, key: &str) -> String {
     written_topics(plan).next().map(|topic| value_of_topic(plan, topic, key)).unwrap_or_default()
 }
 
-pub(super) fn value_of_topic(plan: &Plan, topic: &TopicSpec, key: &str) -> String {
+pub(crate) fn value_of_topic(plan: &Plan, topic: &TopicSpec, key: &str) -> String {
     use highwater_protocol::metadata::ConfigKey;
     let schedule = &plan.schedule;
     match key {

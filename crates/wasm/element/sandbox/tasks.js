@@ -1,5 +1,6 @@
 // The tasks of a sandbox. One that is done has its reason, and a link to the run that did it.
 import { make } from "../markup.js";
+import { loadProof, storeProof } from "./progress.js";
 
 /**
  * @param {string} text
@@ -16,7 +17,10 @@ export class Tasks {
   #playground;
   #looksInLink;
   #words;
-  #items;
+  #list = make("ul", "");
+  #forget;
+  /** @type {HTMLElement[]} */
+  #items = [];
   #done = 0;
 
   /**
@@ -29,13 +33,28 @@ export class Tasks {
     this.#cluster = cluster;
     this.#playground = playground;
     this.#words = cluster.words();
-    this.#items = cluster.tasks().map((task) => this.#item(task));
-    if (this.#items.length) {
-      const list = make("ul", "");
-      list.append(...this.#items);
-      this.box.append(make("strong", this.#words.tasks), list);
-    }
-    if (playground) this.box.append(this.#linkToPresent());
+    this.#forget = make("button", this.#words.forget);
+    this.#forget.onclick = () => {
+      for (const { key } of cluster.tasks()) storeProof(key, null);
+      cluster.forgetTasks();
+      this.#fillList();
+    };
+    this.#fillList();
+    if (this.#items.length) this.box.append(make("strong", this.#words.tasks), this.#list);
+    if (playground) this.box.append(this.#linkToPresent(), " ");
+    this.box.append(this.#forget);
+  }
+
+  /** With the ticks of earlier visits. */
+  #fillList() {
+    this.#done = 0;
+    this.#forget.hidden = true;
+    this.#items = this.#cluster.tasks().map((task) => {
+      const [item, proof] = [this.#item(task), loadProof(task.key)];
+      if (proof) this.#tick(item, { ...task, ...proof });
+      return item;
+    });
+    this.#list.replaceChildren(...this.#items);
   }
 
   /** Ticks off what is done. Returns a notice if there is something new. */
@@ -47,9 +66,11 @@ export class Tasks {
       const item = this.#items[index];
       if (task.reason === null || item.className === "done") continue;
       this.#tick(item, task);
+      storeProof(task.key, { reason: task.reason, link: task.link });
       titles.push(task.title);
     }
-    return `✓ ${this.#done}/${this.#items.length} ${titles.join(" ")}`;
+    const ticks = this.#list.querySelectorAll(".done").length;
+    return titles.length > 0 ? `✓ ${ticks}/${this.#items.length} ${titles.join(" ")}` : undefined;
   }
 
   /** @param {import("./types.js").Task} task */
@@ -78,6 +99,7 @@ export class Tasks {
       proof.append(" ", link(this.#words.open_run, address + this.#looksInLink()));
       if (navigator.clipboard && !SECRET.test(address)) proof.append(" · ", this.#copyButton(address));
     }
+    this.#forget.hidden = false;
     item.className = "done";
     item.replaceChildren(tick, title, proof);
   }

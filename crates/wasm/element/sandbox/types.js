@@ -2,9 +2,9 @@
 
 /**
  * @typedef {{ broker: number, is_menu: boolean, name: string, rect: number[] }} Button
- * @typedef {{ cluster: string, charts: string, height: number, buttons: Button[], present: number, time: number }} Picture
- * @typedef {{ title: string, hint: string, reason: string | null, link: string | null }} Task
- * @typedef {Record<"tasks" | "hint" | "done" | "open" | "open_run" | "tap" | "copy" | "copied" | "again" | "play" | "pause", string>} Words
+ * @typedef {{ cluster: string, charts: string, height: number, buttons: Button[], present: number, time: number, wait: string | null }} Picture
+ * @typedef {{ key: number, title: string, hint: string, reason: string | null, link: string | null }} Task
+ * @typedef {Record<"tasks" | "hint" | "done" | "open" | "open_run" | "tap" | "copy" | "copied" | "again" | "forget" | "play" | "pause", string>} Words
  * @typedef {object} Cluster
  * @property {(length: number) => string | undefined} advance Returns a notice.
  * @property {(width: number, leastHeight: number) => Picture} draw
@@ -13,6 +13,7 @@
  * @property {(broker: number) => { label: string, help: string, action: string }[]} faults
  * @property {(broker: number, action: string) => void} cause
  * @property {() => void} startAgain
+ * @property {() => void} forgetTasks
  * @property {() => number} done
  * @property {() => Task[]} tasks
  * @property {() => string | undefined} link

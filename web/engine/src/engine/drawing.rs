@@ -5,7 +5,7 @@ use super::run::{Control, Done, first_written};
 use crate::i18n::Lang;
 use crate::view::Size;
 use highwater_chart::{Chart, Extras, Focus, Options, Overlay, PanelKind, Theme, svg};
-use highwater_protocol::Time;
+use highwater_protocol::{PartitionId, Time};
 use highwater_series::GraphKind;
 use std::rc::Rc;
 
@@ -49,6 +49,20 @@ impl Done {
             self.all_charts().with_overlay(&options, &mut self.cache.borrow_mut(), extras)
         });
         Rc::clone(&drawn.insert((charted, Rc::new(picture))).1)
+    }
+
+    /// The one chart of a presentation. It ends at the instant shown.
+    pub(crate) fn chart_so_far(
+        &self,
+        partition: PartitionId,
+        now: Time,
+        (width, height_wanted): Size,
+        language: Lang,
+    ) -> Overlaid {
+        let (panels, id) = (vec![PanelKind::Actions, PanelKind::Offsets], "charts".to_owned());
+        let options =
+            Options { width, height_wanted, partition, window: None, panels, language, id };
+        Chart::presented(&self.run, now, &options, &mut self.cache.borrow_mut())
     }
 }
 

@@ -8,10 +8,18 @@ use std::cell::RefCell;
 
 use std::rc::Rc;
 
+/// Decides which buttons the picture has, and whether it may tell of the future.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Audience {
+    Editor,
+    Viewer,
+    Class,
+}
+
 #[derive(Clone, Copy, PartialEq)]
 struct Asked {
     focus: Focus,
-    has_controls: bool,
+    audience: Audience,
     lang: Lang,
 }
 
@@ -26,17 +34,17 @@ impl Done {
     pub(crate) fn flowing(
         &self,
         focus: Focus,
-        has_controls: bool,
+        audience: Audience,
         lang: Lang,
     ) -> Option<Rc<Flowing>> {
-        self.kept_picture(&self.flowing[0], Asked { focus, has_controls, lang })
+        self.kept_picture(&self.flowing[0], Asked { focus, audience, lang })
     }
 
     /// The same for the view "Logs".
     pub(crate) fn logs(&self, partition: PartitionId, lang: Lang) -> Option<Rc<Flowing>> {
         self.kept_picture(
             &self.flowing[1],
-            Asked { focus: Focus::only(partition), has_controls: false, lang },
+            Asked { focus: Focus::only(partition), audience: Audience::Viewer, lang },
         )
     }
 
@@ -45,11 +53,15 @@ impl Done {
         kept: &RefCell<Option<Rc<Flowing>>>,
         asked: Asked,
     ) -> Option<Rc<Flowing>> {
-        let Asked { focus, has_controls, lang } = asked;
+        let Asked { focus, audience, lang } = asked;
         let mut kept = kept.borrow_mut();
         if kept.as_ref().is_none_or(|kept| kept.asked != asked) {
             let flow = ClusterPicture::new(self, focus, lang)?;
-            *kept = Some(Rc::new(Flowing { asked, flow: flow.with_controls(has_controls) }));
+            let flow = match audience {
+                Audience::Class => flow.presented(),
+                _ => flow.with_controls(audience == Audience::Editor),
+            };
+            *kept = Some(Rc::new(Flowing { asked, flow }));
         }
         kept.clone()
     }

@@ -3,7 +3,7 @@
 use crate::i18n::{self, Lang};
 use highwater_lesson::{Fault, Inline, Markdown};
 
-pub(crate) use highwater_lesson::{Bet, Block, Goal, Lesson, Step, Style, bets, is_lesson};
+pub(crate) use highwater_lesson::{Bet, Block, Lesson, Step, Style, bets, is_lesson};
 
 /// Reads the lessons of a language.
 pub(crate) fn lessons(all: &[Markdown]) -> Vec<Lesson> {

@@ -1,7 +1,7 @@
 //! The charts, the values at the pointer, and the same data as a table.
 
 use super::Snapshot;
-use crate::engine::{Done, Overlaid};
+use crate::engine::{Audience, Done, Overlaid};
 use crate::i18n::Lang;
 use crate::text::figures::{count, instant, list};
 use crate::text::state_name;
@@ -19,6 +19,9 @@ const GROUPS_MAX: usize = 3;
 
 impl Snapshot<'_> {
     pub(super) fn drawn(&self, size: Size) -> Rc<Overlaid> {
+        if self.audience == Audience::Class {
+            return Rc::new(self.done.chart_so_far(self.partition, self.time, size, self.lang));
+        }
         let subject = (self.focus(), self.window, size, self.lang, self.graphs.to_vec());
         self.done.charts(subject, self.beside)
     }

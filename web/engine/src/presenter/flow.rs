@@ -1,11 +1,11 @@
 //! The cluster at the instant shown, and its caption.
 
 use super::Snapshot;
-use crate::engine::{Contrasted, Flowing};
+use crate::engine::{Audience, Contrasted, Flowing};
 use crate::state::State;
 use crate::view::{Bounds, Caption, Cluster, Target, View, bounds};
 use highwater_chart::Focus;
-use highwater_chart::{Motion, RenderedCluster, Severity, Term};
+use highwater_chart::{Motion, Node, RenderedCluster, Severity, Term};
 use std::rc::Rc;
 
 /// A narrower picture shows only the later of two runs.
@@ -33,7 +33,7 @@ impl Snapshot<'_> {
     }
 
     pub(super) fn flowing(&self) -> Option<Rc<Flowing>> {
-        self.done.flowing(self.focus(), self.has_controls, self.lang)
+        self.done.flowing(self.focus(), self.audience, self.lang)
     }
 
     /// The same partition in the earlier run, if there is room for both.
@@ -41,7 +41,7 @@ impl Snapshot<'_> {
         let beside = self.beside.filter(|_| width >= BESIDE_WIDTH && !self.is_whole)?;
         let name = self.done.roster.partition(self.partition);
         let shown = Focus::only(beside.earlier.roster.find_partition(name)?);
-        Some((beside, beside.earlier.flowing(shown, self.has_controls, self.lang)?))
+        Some((beside, beside.earlier.flowing(shown, self.audience, self.lang)?))
     }
 
     pub(crate) fn flow_heights(&self, width: u32) -> View {
@@ -74,8 +74,13 @@ impl Snapshot<'_> {
             }
             None => flow.render(run, time, size, motion, is_still),
         };
-        let terms = terms(&scene);
-        let targets = scene.targets.into_iter().map(target).collect();
+        let is_presented = self.audience == Audience::Class;
+        let terms = if is_presented { Rc::default() } else { terms(&scene) };
+        let targets = scene
+            .targets
+            .into_iter()
+            .filter(|it| !is_presented || matches!(it.node, Node::Crash(_) | Node::Start(_)));
+        let targets = targets.map(target).collect();
         View::Flow(Cluster {
             svg: scene.svg.into(),
             targets,

@@ -23,6 +23,7 @@ impl State {
             text: step.text.clone(),
             bets: lessons.bets.iter().cloned().zip(lessons.guesses.iter().copied()).collect(),
             asks_about_other: self.asks_about_other(),
+            is_linked: self.shows_linked_answer(),
             goals,
             hints: step.hints.iter().take(lessons.hints).cloned().collect(),
             has_more_hints: lessons.hints < step.hints.len(),

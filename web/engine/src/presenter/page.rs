@@ -19,6 +19,7 @@ impl State {
             tab: self.tab,
             editing: self.editing,
             is_told: self.tour.is_told,
+            is_presenting: self.is_presenting(),
             overlay: self.overlay.clone(),
             note: self.note.clone(),
             unstored: self.unstored_notice(),

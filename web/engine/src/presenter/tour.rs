@@ -1,10 +1,46 @@
 //! The words below a narrated run, and its buttons.
 
 use crate::state::State;
-use crate::view::{Tour, TourStop, View};
+use crate::text::count;
+use crate::view::{Slide, Tour, TourStop, View};
 use highwater_explain::tour::{self, Stop};
 
 impl State {
+    /// The note, or else what has happened last. The title comes first, and the verdict last.
+    pub(super) fn slide(&self) -> View {
+        let (x, stops) = (highwater_words::tour(self.lang), self.stops());
+        let (Some(done), Some(picture)) = (&self.done, self.flowing()) else {
+            return View::Nothing;
+        };
+        let stop = stops.iter().find(|stop| stop.time == self.time);
+        let (title, is_concluding) = (self.title_for_others(), self.is_concluding());
+        let caption = picture.flow.caption(self.caption_time(), &self.motion()).text;
+        let (heading, kind) = match (self.step_shown(), stop) {
+            _ if is_concluding => {
+                (done.assessment.first_line(self.lang), done.assessment.tone().word())
+            }
+            (Some(step), _) => (step.text.clone(), "note"),
+            (_, Some(stop)) => (stop.text.clone(), "note"),
+            _ if caption.is_empty() => (title.clone(), "note"),
+            _ => (caption, "caption"),
+        };
+        let reason = done.answer(self.lang).filter(|_| is_concluding).map(|it| it.reason.clone());
+        // Only the nearest of many notes are stops.
+        let times = match done.notes() {
+            [] => Vec::from_iter(stops.iter().map(|stop| stop.time)),
+            notes => notes.iter().map(|note| note.time).collect(),
+        };
+        let passed = times.partition_point(|time| *time <= self.time) + usize::from(is_concluding);
+        View::Slide(Slide {
+            heading,
+            kind: kind.to_owned(),
+            reason: reason.unwrap_or_default(),
+            footer: if passed == 0 { x.present_keys.to_owned() } else { x.footer(&title) },
+            place: x.place(&count(passed as u64), &count(times.len() as u64 + 1)),
+            is_improvised: self.is_improvising(),
+        })
+    }
+
     /// Nothing if the run has no notes and isn't told.
     pub(super) fn told(&self) -> View {
         let (x, stops) = (highwater_words::tour(self.lang), self.stops());

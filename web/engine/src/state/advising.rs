@@ -37,6 +37,9 @@ impl State {
                 keep: after.map_or(x.keep_change.to_owned(), |it| x.keep_setting(it)),
             };
         }
+        if let Some(step) = self.hardening_step() {
+            return step;
+        }
         let has_late = done.assessment.scorecards().sum(|card| card.late) > 0;
         match done.assessment.tone() {
             Tone::Bad | Tone::Fair => self.prevention(),

@@ -22,6 +22,9 @@ pub struct Before {
 
 impl State {
     pub(super) fn pin(&mut self, pinned: bool) {
+        if !pinned {
+            self.harden_after_fix();
+        }
         self.forget_earlier();
         if pinned {
             self.keep_as_earlier();

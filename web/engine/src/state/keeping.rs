@@ -415,7 +415,8 @@ impl State {
     pub(crate) fn unsaved(&self) -> Option<OwnScript> {
         let Origin::Own(id) = self.keeping.origin else { return None };
         let keeps = id.is_file() || self.keeping.changed && !is_blank(&self.text);
-        (keeps && !self.embed && !self.is_drafting()).then(|| self.own_script(id))
+        (keeps && !self.embed && !self.is_drafting() && !self.is_improvising())
+            .then(|| self.own_script(id))
     }
 
     fn change_library(&mut self, change: Change) {

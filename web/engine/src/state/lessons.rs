@@ -1,5 +1,7 @@
 //! Lessons: where the reader is, what they have guessed, and what they have finished.
 
+mod link;
+
 use super::keeping::Origin;
 use super::secrets::Wholes;
 use super::{Arrival, State};
@@ -11,17 +13,8 @@ use crate::storage;
 use crate::view::Goal;
 use highwater_protocol::Time;
 use highwater_protocol::sorted::SortedSet;
-use highwater_scenario::link;
-use highwater_scenario::presets::fingerprint;
-use highwater_scenario::secrets::mask;
+use link::Linked;
 
-/// The fragment of a lesson's address, before its number.
-const LESSON: &str = "lesson=";
-/// What follows there once the reader has begun: the number of the step, and the answers given.
-const STEP: &str = "&step=";
-const ANSWERS: &str = "&answers=";
-/// Stands for an author's lesson among the finished ones.
-const AUTHORS: usize = usize::MAX;
 /// What [`Lessons::save`] writes before each of the reader's scripts.
 const DRAFT: char = '\u{c}';
 
@@ -42,8 +35,10 @@ pub struct Lessons {
     pub(super) unparsed: Option<(String, Origin)>,
     /// The lesson to open when the file is loaded; `None` within for the next unfinished one.
     wanted: Option<Option<usize>>,
-    /// The step of it that its address names, and the answers to its questions.
-    wanted_step: Option<(usize, Vec<Option<usize>>)>,
+    /// What its address says beside that.
+    wanted_step: Option<Linked>,
+    /// The script that a link brought for this step. It doesn't count as the reader's work.
+    linked_answer: Option<String>,
     /// The lesson and the step that the reader is in.
     pub place: Option<(usize, usize)>,
     pub bets: Vec<Bet>,
@@ -53,9 +48,9 @@ pub struct Lessons {
     pub hints: usize,
     /// Whether the reader has asked for the solution.
     is_solved: bool,
-    /// The lesson and the number of each finished step.
+    /// The finished steps, by [`Lessons::key`].
     finished: SortedSet<(usize, usize)>,
-    /// The script of each step that the reader has changed, by [`Lessons::draft_key`].
+    /// The script of each step that the reader has changed, by the same key.
     drafts: Vec<((usize, usize), AttrValue)>,
     wholes: Wholes<(usize, usize)>,
     /// What the page showed before the lessons.
@@ -83,8 +78,7 @@ impl Lessons {
 
     /// Has the browser keep the finished steps, as `0.0 0.1 3.0`, and then the reader's scripts.
     fn save(&self) -> Effect {
-        let steps = self.finished.iter().filter(|(lesson, _)| *lesson != AUTHORS);
-        let steps = steps.map(|(lesson, step)| format!("{lesson}.{step}"));
+        let steps = self.finished.iter().map(|(lesson, step)| format!("{lesson}.{step}"));
         let mut progress = steps.collect::<Vec<_>>().join(" ");
         for ((lesson, step), script) in &self.drafts {
             progress += &format!("{DRAFT}{lesson}.{step} {script}");
@@ -98,29 +92,36 @@ impl Lessons {
     }
 
     pub fn is_finished(&self, place: (usize, usize)) -> bool {
-        self.finished.contains(&self.kept(place))
+        self.finished.contains(&self.key(place))
     }
 
-    /// The key of a step in `finished`.
-    fn kept(&self, (lesson, step): (usize, usize)) -> (usize, usize) {
-        (if self.own.is_some() { AUTHORS } else { lesson }, step)
+    /// What a step's progress is stored under. An author's lesson has no number.
+    fn key(&self, (lesson, number): (usize, usize)) -> (usize, usize) {
+        let own = self.own.as_ref().and_then(|_| self.all.get(lesson)?.steps.get(number));
+        (own.map_or(lesson, |step| step.fingerprint() as usize), number)
     }
 
-    /// The key of the present step in `drafts`. An author's lesson has no number, so the title and
-    /// the script of its step stand for it.
     pub(super) fn draft_key(&self) -> Option<(usize, usize)> {
-        let ((lesson, number), step) = self.place.zip(self.step())?;
-        let own = || fingerprint(&format!("{}\n{}", step.title, step.start())) as usize;
-        Some((if self.own.is_some() { own() } else { lesson }, number))
+        Some(self.key(self.place?))
+    }
+
+    /// The script that the present step starts from.
+    fn start(&self) -> Option<String> {
+        Some(self.step()?.script.without_questions())
+    }
+
+    fn solution(&self) -> Option<String> {
+        Some(self.step()?.solution.without_questions())
+    }
+
+    /// The reader's own script for the present step, or else the one that it starts from.
+    fn own_script(&self) -> Option<String> {
+        let draft = self.drafts.iter().find(|(of, _)| Some(*of) == self.draft_key());
+        draft.map(|(key, script)| self.wholes.whole(key, script)).or_else(|| self.start())
     }
 
     pub(super) fn authors_text(&self) -> Option<&str> {
         self.own.as_ref().map(|own| own.text.as_str())
-    }
-
-    /// What follows a lesson in a link for others. They give their own answers.
-    pub(super) fn step_in_link(&self) -> String {
-        self.place.map_or_else(String::new, |(_, step)| format!("{STEP}{}", step + 1))
     }
 
     /// The file that an author's lesson comes from.
@@ -186,7 +187,7 @@ impl State {
             }
             Learn::Solve => {
                 self.lessons.is_solved = true;
-                self.set_lesson_script(self.lessons.step().map(Step::solved));
+                self.set_lesson_script(self.lessons.solution());
             }
             Learn::Next => {
                 if let Some(place) = self.lessons.next() {
@@ -212,8 +213,8 @@ impl State {
 
     /// Whether the script is neither the start nor the solution of the step.
     pub(super) fn has_own_answer(&self) -> bool {
-        let step = self.lessons.step();
-        step.is_some_and(|step| *self.text != step.start() && *self.text != step.solved())
+        let given = [self.lessons.start(), self.lessons.solution()];
+        given.iter().all(|script| script.as_deref().is_some_and(|it| *it != *self.text))
     }
 
     /// Loads the lessons, unless they are there.
@@ -221,27 +222,6 @@ impl State {
         if self.lessons.all.is_empty() {
             self.effects.push(Effect::LoadLessons(self.lang));
         }
-    }
-
-    /// Opens the lesson of an address that [`State::lesson_address`] wrote. False if it is none.
-    pub(super) fn open_lesson_address(&mut self, fragment: &str) -> bool {
-        let index = |number: &str| Some(number.parse::<usize>().ok()?.saturating_sub(1));
-        let Some(rest) = fragment.trim_start_matches('#').strip_prefix(LESSON) else {
-            // It may hold an author's lesson.
-            let step = fragment.rsplit_once(STEP).and_then(|(_, step)| index(step));
-            self.lessons.wanted_step = step.map(|step| (step, Vec::new()));
-            return false;
-        };
-        let (rest, answers) = rest.split_once(ANSWERS).unwrap_or((rest, ""));
-        let (lesson, step) = rest.split_once(STEP).unwrap_or((rest, ""));
-        let Some(lesson) = index(lesson) else { return false };
-        if self.text.is_empty() {
-            self.load_preset(engine::first_preset().id);
-        }
-        let answers = answers.split(',').map(index).collect();
-        self.lessons.wanted_step = index(step).map(|step| (step, answers));
-        self.open_lesson(Some(lesson));
-        true
     }
 
     /// Opens a lesson where the reader left it.
@@ -257,18 +237,7 @@ impl State {
         let count = lessons.all.len();
         let first = || (0..count).find(|lesson| lessons.unfinished(*lesson).is_some());
         let lesson = lesson.or_else(first).unwrap_or(0).min(count - 1);
-        let first = lessons.unfinished(lesson).unwrap_or(0);
-        let steps = lessons.all[lesson].steps.len();
-        let wanted = lessons.wanted_step.take().filter(|(step, _)| *step < steps);
-        let (step, answers) = wanted.unwrap_or((first, Vec::new()));
-        self.go_to_lesson((lesson, step));
-        let Lessons { guesses, bets, .. } = &mut self.lessons;
-        for ((guess, bet), answer) in guesses.iter_mut().zip(&*bets).zip(answers) {
-            *guess = answer.filter(|choice| *choice < bet.choices.len());
-        }
-        if let Some(time) = self.answered() {
-            self.arrival = Some(Arrival { is_linked: true, ..Arrival::at(Some(time)) });
-        }
+        self.go_to_wanted_step(lesson, None);
     }
 
     /// Has an author's lesson parsed. The engine lacks the parser, to load sooner.
@@ -306,17 +275,11 @@ impl State {
         };
         let lessons = &mut self.lessons;
         let goes_on = file.is_some() && file == lessons.file();
-        if !goes_on {
-            lessons.finished.retain(|(lesson, _)| *lesson != AUTHORS);
-        }
         let step = lessons.place.filter(|_| goes_on).map(|(_, step)| step);
-        let step = lessons.wanted_step.take().map(|(step, _)| step).or(step);
         lessons.all = vec![engine::authors_lesson(&markdown, self.lang)];
         lessons.own = Some(AuthorsLesson { text, markdown, file });
-        let step = step.filter(|step| *step < lessons.all[0].steps.len());
-        let step = step.or_else(|| lessons.unfinished(0)).unwrap_or(0);
         self.overlay = None;
-        self.go_to_lesson((0, step));
+        self.go_to_wanted_step(0, step);
         self.remember_soon();
     }
 
@@ -360,31 +323,7 @@ impl State {
 
     /// Whether the script is another one than the questions are about.
     pub(crate) fn asks_about_other(&self) -> bool {
-        let step = self.lessons.step().filter(|_| !self.lessons.bets.is_empty());
-        step.is_some_and(|step| step.start() != *self.text)
-    }
-
-    /// The end of the address of the lesson that the reader is in.
-    pub(super) fn lesson_fragment(&self) -> Option<String> {
-        let (lesson, _) = self.lessons.place?;
-        match &self.lessons.own {
-            Some(own) => link::encode_exact(&mask(&own.text)).ok(),
-            None => Some(format!("#{LESSON}{}", lesson + 1)),
-        }
-    }
-
-    /// That address with the reader's step and answers, so that a reload finds them again.
-    pub(super) fn lesson_address(&self) -> Option<String> {
-        let (fragment, lessons) = (self.lesson_fragment()?, &self.lessons);
-        let (lesson, step) = lessons.place?;
-        let number = |guess: &Option<usize>| guess.map_or(String::new(), |it| (it + 1).to_string());
-        let answers = lessons.guesses.iter().map(number).collect::<Vec<_>>().join(",");
-        Some(match answers.trim_end_matches(',') {
-            _ if lessons.own.is_some() => fragment,
-            "" if step == 0 && lessons.unfinished(lesson).unwrap_or(0) == 0 => fragment,
-            "" => format!("{fragment}{STEP}{}", step + 1),
-            answers => format!("{fragment}{STEP}{}{ANSWERS}{answers}", step + 1),
-        })
+        !self.lessons.bets.is_empty() && self.lessons.start().is_some_and(|it| it != *self.text)
     }
 
     /// Shows what was there before the lessons; after a reload, the reader's last script.
@@ -419,11 +358,9 @@ impl State {
         self.lessons.guesses = vec![None; bets.len()];
         self.lessons.bets = bets;
         (self.lessons.hints, self.lessons.is_solved) = (0, false);
+        self.lessons.linked_answer = None;
         (self.tab, self.editing) = (Tab::Flow, has_goal);
-        let key = self.lessons.draft_key();
-        let draft = self.lessons.drafts.iter().find(|(of, _)| Some(*of) == key);
-        let draft = draft.map(|(key, script)| self.lessons.wholes.whole(key, script));
-        self.set_lesson_script(draft.or_else(|| self.lessons.step().map(Step::start)));
+        self.set_lesson_script(self.lessons.own_script());
         // Before the reader has guessed, the clock goes no further than its horizon.
         let guesses = self.lessons.is_guessing();
         self.arrival = Some(Arrival::at(guesses.then_some(Time::NEVER)));
@@ -433,7 +370,7 @@ impl State {
     pub(super) fn keep_draft(&mut self, script: Option<AttrValue>) {
         let lessons = &mut self.lessons;
         let Some(place) = lessons.draft_key() else { return };
-        let start = lessons.step().map(Step::start).unwrap_or_default();
+        let start = lessons.start().unwrap_or_default();
         lessons.drafts.retain(|(of, _)| *of != place);
         let draft = script.filter(|it| **it != *start);
         lessons.drafts.extend(draft.map(|it| (place, lessons.wholes.masked(place, &it))));
@@ -472,30 +409,14 @@ impl State {
 
     /// What the reader's script must reach. Empty if there is only something to see.
     pub(crate) fn goals(&self) -> Vec<Goal> {
-        let Some(step) = self.lessons.step() else { return Vec::new() };
         let done = self.done.as_ref().filter(|_| !self.is_stale());
-        let verdicts = done.map_or(&[][..], |done| &done.verdicts);
-        let keeps_failures = step.keeps_failures(&self.text).unwrap_or_default();
-        let goal = |goal: engine::Goal| {
-            let verdict = verdicts.iter().find(|verdict| verdict.text == goal.code);
-            let found = verdict.filter(|verdict| !verdict.held);
-            let found = found.map(|it| goal.found(&it.found, self.lang));
-            Goal {
-                text: goal.sentence.into(),
-                is_met: match goal.code.is_empty() {
-                    true => keeps_failures,
-                    false => verdict.is_some_and(|verdict| verdict.held),
-                },
-                code: goal.code.into(),
-                found: found.unwrap_or_default().into(),
-            }
-        };
-        step.goals(self.lang).into_iter().map(goal).collect()
+        let attempt = done.map(|done| (&*done.script, &*done.run));
+        self.lessons.step().map(|step| step.goals(attempt, self.lang)).unwrap_or_default()
     }
 
     /// A run is done: it may meet the goal.
     pub(super) fn examine_lesson(&mut self) {
-        if !Goal::are_reached(&self.goals()) {
+        if !Goal::are_reached(&self.goals()) || self.shows_linked_answer() {
             return;
         }
         self.finish_step();
@@ -511,7 +432,7 @@ impl State {
 
     fn finish_step(&mut self) {
         let Some(place) = self.lessons.place else { return };
-        if self.lessons.finished.insert(self.lessons.kept(place)) {
+        if self.lessons.finished.insert(self.lessons.key(place)) {
             self.lessons.version += 1;
             self.effects.push(self.lessons.save());
         }

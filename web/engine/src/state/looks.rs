@@ -2,6 +2,7 @@
 
 use super::State;
 use super::keeping::Origin;
+use crate::engine::Audience;
 use crate::engine::{Flowing, Preset, preset_of};
 use crate::filter::Listing;
 use crate::i18n::{self, Lang};
@@ -163,7 +164,15 @@ impl State {
         !(self.is_guest || self.is_receiving() || self.lessons.is_guessing() || only_watches)
     }
 
+    pub(crate) fn audience(&self) -> Audience {
+        match self.has_controls() {
+            _ if self.is_presenting() => Audience::Class,
+            true => Audience::Editor,
+            false => Audience::Viewer,
+        }
+    }
+
     pub(crate) fn flowing(&self) -> Option<Rc<Flowing>> {
-        self.done.as_ref()?.flowing(self.pictured(), self.has_controls(), self.lang)
+        self.done.as_ref()?.flowing(self.pictured(), self.audience(), self.lang)
     }
 }

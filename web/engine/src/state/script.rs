@@ -208,12 +208,21 @@ impl State {
             self.library = Shared::new(Library::read(&opening.scripts));
             opening.saved.iter().for_each(|text| self.take_over(text));
         }
-        if !opening.fragment.trim_start_matches('#').is_empty() {
+        // A saved page has its script inside, so its address may say no more than this.
+        let part = opening.fragment.trim_start_matches(['#', '&']);
+        let only_presents = part == &link::PRESENT[1..];
+        if !part.is_empty() && !only_presents {
             return self.load_fragment(&opening.fragment);
         }
-        if self.open_scenario(&opening.scenario) {
-            return;
+        if !self.open_scenario(&opening.scenario) {
+            self.open_last();
         }
+        if only_presents {
+            self.present();
+        }
+    }
+
+    fn open_last(&mut self) {
         self.tab = self.first_tab();
         match self.library.scripts().first().map(|script| script.id) {
             Some(last) => self.open_own(last),
@@ -293,6 +302,9 @@ impl State {
                 self.is_partition_alone = is_alone;
                 self.open_earlier(fragment);
                 self.open_linked_sweep(fragment);
+                if link::is_presented(fragment) {
+                    self.present();
+                }
             }
             Err(why) => {
                 let instead =

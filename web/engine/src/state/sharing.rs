@@ -61,7 +61,8 @@ impl State {
         let charts = self.view_names().into_iter().chain(is_told.then(|| SHARED.to_owned()));
         let view = View { time, selection, why, charts: charts.collect(), ..View::default() };
         let window = window.map(|it| it.to_string()).unwrap_or_default();
-        format!("{script}{view}{window}{}", self.before.link)
+        let present = if self.is_presenting() { link::PRESENT } else { "" };
+        format!("{script}{view}{window}{}{present}", self.before.link)
     }
 
     fn shown(&self) -> Arrival {
@@ -168,7 +169,7 @@ impl State {
                 return self.say(why, false);
             }
             let (frame, fragment) = match &lesson {
-                Some(lesson) => (LESSON_FRAME, format!("{lesson}{}", self.lessons.step_in_link())),
+                Some(lesson) => (LESSON_FRAME, format!("{lesson}{}", self.step_in_link())),
                 None if self.sweep_link().is_some() => (SCRIPT_FRAME, self.fragment()),
                 None if matches!(form, Share::Html | Share::Mdx) => {
                     (SCRIPT_FRAME, self.frame_fragment())
@@ -278,7 +279,7 @@ impl State {
         self.remembering = false;
         self.keep();
         // The address would lack what the reader is writing in "Share".
-        if self.embed || self.is_drafting() {
+        if self.embed || self.is_drafting() || self.is_improvising() {
             return;
         }
         self.tell_of_secret();
@@ -294,7 +295,10 @@ impl State {
             _ if self.sweep_link().is_some() => self.fragment(),
             // The address can't follow the clock. Without an instant, a reload plays again.
             Some((_, script))
-                if linked && self.playing.is_some() && self.watching.until.is_some() =>
+                if linked
+                    && self.playing.is_some()
+                    && self.watching.until.is_some()
+                    && !self.is_presenting() =>
             {
                 format!("{script}{}", self.before.link)
             }

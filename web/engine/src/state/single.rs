@@ -28,8 +28,8 @@ impl State {
     /// What a link would hold, but with the text as it was written.
     fn scenario(&self) -> Scenario {
         let (text, view) = match (self.lessons.authors_text(), self.lesson_fragment()) {
-            (Some(lesson), _) => (lesson.to_owned(), self.lessons.step_in_link()),
-            (None, Some(lesson)) => (String::new(), lesson + &self.lessons.step_in_link()),
+            (Some(lesson), _) => (lesson.to_owned(), self.step_in_link()),
+            (None, Some(lesson)) => (String::new(), lesson + &self.step_in_link()),
             _ if self.text.trim().is_empty() => return Scenario::default(),
             _ => {
                 let named = self.given_name().map(|name| engine::named(&self.text, name));

@@ -12,13 +12,16 @@ mod consequences;
 mod controls;
 mod dead_ends;
 mod graphs;
+mod hardening;
 mod keeping;
 mod large;
+mod lessons;
 mod links;
 mod listing;
 #[cfg(not(target_arch = "wasm32"))]
 mod parsing;
 mod point;
+mod presenting;
 mod reader;
 mod sharing;
 mod telling;

@@ -2,6 +2,7 @@
 
 use super::State;
 use super::keeping::Origin;
+use super::presenting::Presenting;
 use crate::engine::{self, Done};
 use crate::msg::{Desk, FlowShown, TourMove};
 use highwater_explain::tour::{self, Stop};
@@ -17,6 +18,7 @@ pub struct Touring {
     is_begun: bool,
     /// The rate at which playing goes to a stop, and that stop.
     leg: Option<(u64, Time)>,
+    pub(super) presenting: Option<Presenting>,
 }
 
 impl State {
@@ -41,6 +43,7 @@ impl State {
         let needs_script =
             self.editing || self.settings.is_some() || self.reference || self.desk != Desk::Script;
         if self.is_receiving() && needs_script {
+            self.stop_presenting();
             self.tour = Touring::default();
         }
     }
@@ -78,15 +81,21 @@ impl State {
 
     /// Whether playing goes on from the instant shown, and not from the start.
     pub(crate) fn is_on_tour(&self) -> bool {
-        self.tour.is_begun && self.time < self.horizon()
+        (self.tour.is_begun || self.is_presenting()) && self.time < self.horizon()
     }
 
     pub(super) fn move_on_tour(&mut self, step: TourMove) {
         match step {
+            TourMove::Go | TourMove::Back if self.move_on_stage(step == TourMove::Go) => {}
             TourMove::Go => self.go_on_tour(),
+            TourMove::Present => self.present(),
+            TourMove::Toggle(broker) => self.toggle_broker(broker).unwrap_or_default(),
+            TourMove::Escape if !self.is_improvising() => self.stop_presenting(),
+            TourMove::Stop => self.stop_presenting(),
+            TourMove::Return | TourMove::Escape => self.return_to_prepared(),
             TourMove::Back => {
                 let earlier = self.stops().iter().map(|it| it.time).rfind(|it| *it < self.time);
-                if let Some(time) = earlier {
+                if let Some(time) = earlier.or(self.is_presenting().then_some(Time::ZERO)) {
                     self.pause();
                     self.seek(time);
                     self.tour.is_begun = true;
@@ -100,6 +109,7 @@ impl State {
                 }
             }
             TourMove::Leave => {
+                self.stop_presenting();
                 self.tour = Touring::default();
                 self.remember_soon();
             }

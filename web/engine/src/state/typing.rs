@@ -65,7 +65,8 @@ impl State {
     /// Notes the verdict's button, before a key can leave the script unfinished.
     pub(super) fn keep_next_step(&mut self) {
         if self.typing.is_some() && self.script.runs() {
-            let next = Some(self.next_step()).filter(|next| *next != Next::Wait);
+            let next =
+                Some(self.next_step()).filter(|next| !matches!(next, Next::Wait | Next::Testing));
             if let Some(typing) = &mut self.typing {
                 typing.offered = next.zip(self.done.clone());
             }

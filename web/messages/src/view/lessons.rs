@@ -1,7 +1,7 @@
 //! The lesson that the reader is in.
 
 use crate::AttrValue;
-pub use highwater_lesson::{Bet, Block, Inline, Line, Style};
+pub use highwater_lesson::{Bet, Block, Goal, Inline, Line, Style};
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -19,6 +19,8 @@ pub struct Lesson {
     pub bets: Vec<(Bet, Option<usize>)>,
     /// Whether the script is another one than the questions are about.
     pub asks_about_other: bool,
+    /// Whether a link brought the script, and the reader hasn't changed it.
+    pub is_linked: bool,
     pub goals: Vec<Goal>,
     /// The hints that the reader has asked for.
     pub hints: Vec<Line>,
@@ -28,21 +30,4 @@ pub struct Lesson {
     pub after: Vec<Block>,
     /// Whether the reader can go on, and whether that leads to another lesson.
     pub next: Option<bool>,
-}
-
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Goal {
-    pub text: AttrValue,
-    /// The same in the script language; can be empty.
-    pub code: AttrValue,
-    pub is_met: bool,
-    /// What the run gives instead; can be empty.
-    pub found: AttrValue,
-}
-
-impl Goal {
-    /// Whether a step has goals, and all are met.
-    pub fn are_reached(goals: &[Goal]) -> bool {
-        !goals.is_empty() && goals.iter().all(|goal| goal.is_met)
-    }
 }

@@ -16,6 +16,8 @@ pub enum Instead {
     Unchanged,
     /// The link's script, without its earlier run.
     ScriptAlone,
+    /// The step of a lesson, without the link's script.
+    Lesson,
 }
 
 /// How the page looks and listens.
@@ -53,6 +55,7 @@ pub struct Page {
     pub editing: bool,
     /// Whether the script is shown as its sender tells it: under its title, and without the editor.
     pub is_told: bool,
+    pub is_presenting: bool,
     pub overlay: Option<Overlay>,
     pub note: Option<Note>,
     /// Says which work isn't stored.

@@ -37,3 +37,17 @@ pub struct Sharing {
     /// The instant shown, and its note; `None` without a run.
     pub note: Option<(String, String)>,
 }
+
+/// The words around the picture and the chart of a presentation.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Slide {
+    pub heading: String,
+    /// What the heading is, as a class: `note`, `caption`, or the tone of the verdict.
+    pub kind: String,
+    /// The verdict's reason; empty before the end.
+    pub reason: String,
+    pub footer: String,
+    /// Such as `6 of 7`.
+    pub place: String,
+    pub is_improvised: bool,
+}

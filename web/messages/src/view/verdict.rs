@@ -79,6 +79,14 @@ pub enum Next {
     Ask,
     /// Offer this change, which prevents the harm.
     Prevent(Suggestion),
+    /// A step on the way to safe settings: its button, and a remark that can be empty.
+    Harden {
+        words: String,
+        msg: Msg,
+        remark: String,
+    },
+    /// That step is being looked for.
+    Testing,
     /// A fix is being tried: the words of the two buttons that end that.
     Decide {
         back: String,
@@ -242,4 +250,30 @@ pub struct Moment {
     pub percent: u32,
     /// What the script does then.
     pub actions: String,
+}
+
+/// Settings to take to work. While the failures are tried, it has only its status.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Checklist {
+    pub is_finished: bool,
+    /// That the work goes on, and then what was tested.
+    pub status: String,
+    /// Topic, producer and consumer, each with its lines.
+    pub groups: Vec<(String, Vec<ChecklistLine>)>,
+    pub risks: Vec<Shown>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct ChecklistLine {
+    pub setting: String,
+    pub why: String,
+    /// A run that loses records without it.
+    pub without: Option<Shown>,
+}
+
+/// A sentence, and the script whose run shows it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Shown {
+    pub words: String,
+    pub script: String,
 }

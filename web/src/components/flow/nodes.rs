@@ -2,7 +2,7 @@
 
 use crate::browser::dom;
 use crate::components::tree::TreeMenu;
-use crate::msg::{Msg, Node, Overlay};
+use crate::msg::{Msg, Node, Overlay, TourMove};
 use crate::store::{Ui, use_ui};
 use crate::view::{MenuOf, Target, View};
 use highwater_protocol::{NodeId, Offset};
@@ -74,6 +74,9 @@ fn action(node: Node) -> Option<Msg> {
     Some(match node {
         Node::Send(index) => Msg::SendOne(index),
         Node::Partition(id) => Msg::OpenPartition(id),
+        Node::Crash(id) | Node::Start(id) if dom::is_presenting() => {
+            Msg::Tour(TourMove::Toggle(id))
+        }
         Node::Crash(id) => Msg::Act(format!("crash broker {id}")),
         Node::Start(id) => Msg::Act(format!("start broker {id}")),
         _ => return None,

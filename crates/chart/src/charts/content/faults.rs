@@ -6,7 +6,7 @@ use crate::picture::parts::Parts;
 use crate::scale::length_label;
 use crate::signs::{is_fault, is_recovery};
 use crate::words::listed;
-use highwater_protocol::{NodeId, Time, order};
+use highwater_protocol::{NodeId, PartitionChange, Time, order};
 use highwater_sim::schedule::{ClientVerb, Endpoint, LinkSpec, ProgramAction, Rack, Values};
 use highwater_sim::{Action, ActionKind, ActionTarget};
 use highwater_words::{ChartTexts, Wordings};
@@ -39,7 +39,7 @@ pub(in crate::charts) fn within(frame: &Frame, apart: u64) -> Vec<Fault> {
     let (Names { history, schedule, .. }, axis) = (frame.names, frame.picture.axis);
     let mut places: Vec<Vec<(Time, u32)>> = Vec::new();
     for (time, index, _) in
-        history.actions.iter().filter(|it| (axis.from..=axis.to).contains(&it.0))
+        history.actions.iter().filter(|it| (axis.from..=frame.end).contains(&it.0))
     {
         let name =
             schedule.actions.get(*index as usize).and_then(|it| named(frame, &it.action, ""));
@@ -52,6 +52,27 @@ pub(in crate::charts) fn within(frame: &Frame, apart: u64) -> Vec<Fault> {
     let mut all = Vec::from_iter(places.into_iter().map(|actions| fault(frame, actions)));
     name_repeats_once(frame, &mut all);
     all
+}
+
+/// The partition's elections so far, to stand among its faults.
+pub(in crate::charts) fn elections(frame: &Frame) -> Vec<Fault> {
+    let changes = frame.partition.map_or(&[][..], |own| own.changes_until(frame.end));
+    let election = |pair: &[(Time, _, PartitionChange)]| {
+        let (before, after) = (pair[0].2.registration.leader, pair[1].2.registration.leader);
+        let leader = after.filter(|_| after != before)?;
+        let note = highwater_words::flow(frame.options.language).elected(&leader.to_string());
+        Some(Fault {
+            actions: vec![(pair[1].0, 0)],
+            is_harmful: false,
+            is_cause: false,
+            is_named: true,
+            texts: note.clone().into(),
+            verb: frame.words.election.to_owned(),
+            target: leader.to_string(),
+            note,
+        })
+    };
+    changes.windows(2).filter_map(election).collect()
 }
 
 /// The first round of a repeated line has its name. The others have only their ticks.

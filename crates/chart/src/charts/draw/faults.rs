@@ -6,6 +6,7 @@ use crate::charts::overlay::FaultName;
 use crate::frame::Frame;
 use crate::look::LANE_TIGHT;
 use crate::shapes::{Anchor, Class, Rect, Shape};
+use highwater_protocol::order;
 
 pub(crate) const HEIGHT: f64 = LANE_TIGHT;
 /// Half the width of a tick's place.
@@ -21,8 +22,12 @@ pub(super) fn draw(frame: &mut Frame, row: Rect) {
 pub(crate) fn draw_until(frame: &mut Frame, row: Rect, limit: f64) {
     let axis = frame.picture.axis;
     let mut all = faults::within(frame, axis.micros_per(2.0 * HALF));
+    if frame.extras.is_presented {
+        all.extend(faults::elections(frame));
+        order::sort_by_key(&mut all, |own| own.actions[0].0);
+    }
     // A figure has no story beside it, so a fault's name matters more than a repair's tick.
-    if frame.parts.is_some() {
+    if frame.parts.is_some() || frame.extras.is_presented {
         let (mut last, mut taken) = (f64::MIN, f64::MIN);
         all.retain(|own| {
             let x = axis.x_of(own.actions[0].0);

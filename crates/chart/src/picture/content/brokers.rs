@@ -66,7 +66,7 @@ impl Instant<'_> {
             }
             Role::Unassigned => (Tone::Muted, OfReplica::Unassigned),
             _ if !self.shows(Part::Roles) => return Note::name(Term::Replica, Tone::Muted, ""),
-            Role::Leader => (Tone::Accent, OfReplica::Leader),
+            Role::Leader => (Tone::Accent, OfReplica::Leader(self.leader_epoch())),
             _ if self.is_zombie(id) => (Tone::Bad, OfReplica::OldLeader),
             Role::InSync => (Tone::Muted, OfReplica::Follower),
             _ if !self.shows(Part::Isr) => (Tone::Muted, OfReplica::Follower),
@@ -128,7 +128,10 @@ impl Instant<'_> {
     fn candidate(&self, id: NodeId) -> Option<OfReplica> {
         let own = self.registration(self.facts.partition).filter(|own| own.leader.is_none())?;
         match (own.isr.contains(&id) || own.elr.contains(&id), self.serves(id)) {
-            (false, true) => Some(OfReplica::MayNotLead),
+            (false, true) => {
+                let check = self.probe.unclean_election(self.facts.partition);
+                Some(check.map_or(OfReplica::MayNotLead, OfReplica::AwaitsUncleanElection))
+            }
             (true, false) => Some(OfReplica::AwaitedLeader),
             _ => None,
         }

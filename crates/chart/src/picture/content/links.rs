@@ -103,6 +103,7 @@ impl Instant<'_> {
         Some(Note {
             rank: Rank::Figure,
             tone: Tone::Muted,
+            part: Part::Future,
             ..self.countdown(timer, statement(timer))?
         })
     }

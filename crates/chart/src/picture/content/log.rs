@@ -111,8 +111,10 @@ impl Instant<'_> {
             source: self.source(replica, trips),
             behind: None,
             alone: None,
+            epochs: self.epochs(id, end),
             notes: self.replica_notes(replica),
         };
+        row.notes.extend(trips.iter().filter_map(|trip| self.epoch_note(id, trip)));
         if let Some(leader) =
             self.now.leader.filter(|_| !row.leads && !is_away && replica.band.is_some())
         {

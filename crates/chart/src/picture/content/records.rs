@@ -96,7 +96,8 @@ impl Instant<'_> {
             }
             let note = match size(lost) {
                 records if records == all && !is_named => {
-                    let is_all = records >= in_the_end;
+                    // "So far" would give away that more follow.
+                    let is_all = records >= in_the_end || self.flow.is_presented;
                     self.note(rank, Tone::Bad, OfHarm::Lost { within, records, is_all })
                 }
                 own => self.note(Rank::Harm, Tone::Bad, OfReplica::HasLost(own).of(row.broker)),

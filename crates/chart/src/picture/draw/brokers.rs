@@ -116,7 +116,7 @@ impl Canvas<'_> {
             return;
         }
         let (words, left) = (instant.words(), self.layout.width - pane.controls.width() + 4.0);
-        if pane.controls == Controls::CrashAndMenu {
+        if matches!(pane.controls, Controls::Crash | Controls::CrashAndMenu) {
             let is_down = instant.probe.process(id) == Process::Down;
             let (node, text) = if is_down {
                 (Node::Start(id), words.start)

@@ -83,7 +83,9 @@ impl Canvas<'_> {
                 markup,
             };
             self.drawing.tokens.extend(match trip.kind {
-                Kind::Copy | Kind::Confirm => self.on_path(placed, trip),
+                Kind::Copy | Kind::Confirm | Kind::AskEpoch(_) | Kind::EndEpoch(_) => {
+                    self.on_path(placed, trip)
+                }
                 _ => self.token(placed, trip).map(straight),
             });
         }

@@ -6,9 +6,9 @@ use super::{Canvas, around, new_target};
 use crate::claims::{OfHarm, OfReplica};
 use crate::look::{CELL, CHIP, COLUMN, LINE, Tone};
 use crate::picture::content::grid::role_mark;
-use crate::picture::content::{Instant, Log, Note, Rank, Row};
+use crate::picture::content::{Bracket, Instant, Log, Note, Rank, Row};
 use crate::picture::layout::Pane;
-use crate::picture::layout::folds::Folds;
+use crate::picture::layout::folds::{Folds, labels};
 use crate::picture::parts::Part;
 use crate::picture::rendered::{Node, Target};
 use crate::picture::sketch::{Layer, rounded};
@@ -165,10 +165,15 @@ impl Canvas<'_> {
         let source = source.unwrap_or_default();
         let [behind, alone] =
             [&row.behind, &row.alone].map(|own| own.as_ref().map_or("", |own| own.note.longest()));
+        let epoch = |own: &Bracket| {
+            let [offsets, _] = labels(&own.offsets);
+            instant.words().with_detail(own.note.longest(), &offsets)
+        };
+        let epochs = Vec::from_iter(row.epochs.iter().map(epoch)).join(", ");
         let hint = self.say(
             instant,
             &instant.name(Node::Broker(id)),
-            &[role, end.longest(), source.longest(), behind, alone],
+            &[role, &epochs, end.longest(), source.longest(), behind, alone],
             &row.notes,
         );
         let Some(index) = pane.row_of(id) else { return };

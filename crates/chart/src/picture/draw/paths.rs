@@ -42,7 +42,9 @@ pub(super) fn all(pane: &Pane, log: &Log, folds: &Folds, trips: &[Trip]) -> Vec<
     };
     let path = |follower: NodeId, source: Option<Source>| {
         let late = trips.iter().find_map(|trip| match (trip.kind, trip.from) {
-            (Kind::Copy, Party::Broker(broker)) if trip.to == Party::Broker(follower) => {
+            (Kind::Copy | Kind::EndEpoch(_), Party::Broker(broker))
+                if trip.to == Party::Broker(follower) =>
+            {
                 Some(Source { broker, is_cut: false, is_asked: false })
             }
             _ => None,
@@ -90,8 +92,9 @@ impl Canvas<'_> {
         let shows_messages = !self.is_still || *placed.instant.motion == Motion::Paused;
         for own in &placed.paths {
             let ends = (Party::Broker(own.source.broker), Party::Broker(own.follower));
-            let copy = trips.iter().find(|it| (it.kind, (it.from, it.to)) == (Kind::Copy, ends));
-            let is_asked = own.source.is_asked && shows_messages;
+            let copy = trips.iter().find(|it| (it.from, it.to) == ends && !it.kind.is_request());
+            let asks_epoch = |it: &Trip| matches!(it.kind, Kind::AskEpoch(_)) && it.from == ends.1;
+            let is_asked = (own.source.is_asked || trips.iter().any(asks_epoch)) && shows_messages;
             let (tone, look) = match () {
                 _ if own.source.is_cut => (Tone::Bad, " f-cut"),
                 _ if is_asked => (Tone::Accent, " f-trail"),
@@ -113,10 +116,9 @@ impl Canvas<'_> {
         }
     }
 
-    /// A copy or a fetch. One that would cover a note below the cells is left out.
+    /// A message between replicas. One that would cover a note below the cells is left out.
     pub(super) fn on_path(&self, placed: &Placed, trip: &Trip) -> Option<Token> {
-        let ends =
-            if trip.kind == Kind::Copy { (trip.from, trip.to) } else { (trip.to, trip.from) };
+        let ends = if trip.kind.is_request() { (trip.to, trip.from) } else { (trip.from, trip.to) };
         let own = placed
             .paths
             .iter()
@@ -128,7 +130,11 @@ impl Canvas<'_> {
             Kind::Copy => {
                 (vec![near, corner, (own.to.0 + width / 2.0, own.to.1)], copy(trip, width))
             }
-            _ if own.source.is_asked => (vec![corner, near], fetch(trip, width)),
+            Kind::AskEpoch(_) => (vec![corner, near], pill("?", width)),
+            Kind::EndEpoch(_) => (vec![near, corner], pill(&count(trip.offsets.end), width)),
+            _ if own.source.is_asked => {
+                (vec![corner, near], pill(&format!("{} ?", count(trip.offsets.start)), width))
+            }
             _ => return None,
         };
         let token = Token { trip: trip.clone(), way, markup };
@@ -150,11 +156,11 @@ fn copy(trip: &Trip, width: f64) -> String {
     parcel(around(-width / 2.0, 0.0, width, width), label)
 }
 
-/// A pill with the offset that the follower asks for.
-fn fetch(trip: &Trip, width: f64) -> String {
+/// A message without records. Of a text that doesn't fit, only a question mark stays.
+fn pill(text: &str, width: f64) -> String {
     let pen = Pen::new("f-accent").bold(SMALL).anchored(Anchor::Middle);
-    let asked = format!("{} ?", count(trip.offsets.start));
-    let text = if pen.width(&asked) <= width - 4.0 { &asked } else { "?" };
+    let short = if text.ends_with('?') { "?" } else { "" };
+    let text = if pen.width(text) <= width - 4.0 { text } else { short };
     rounded("f-hollow f-accent", around(-width / 2.0, 0.0, width, 20.0), 10.0)
         + &pen.write((0.0, 4.5), text)
 }

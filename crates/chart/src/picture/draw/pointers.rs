@@ -65,6 +65,7 @@ impl Canvas<'_> {
             );
         }
         self.replaced(placed);
+        self.epochs(placed);
         rest.into_iter().for_each(|own| _ = self.bracket(placed, own));
         self.numbers(placed);
         let pointers = log.readers.iter().flat_map(|own| [&own.position, &own.committed]).flatten();

@@ -24,11 +24,17 @@ impl Canvas<'_> {
             if let Some(new) = newer.iter().find(|new| new.abs_diff(*old) == 1) {
                 let radius = clamped((pane.row - CELL) / 2.0, 8.0, 11.0);
                 self.unequal((middle, pane.middle(*old).midpoint(pane.middle(*new))), radius);
+                self.take(
+                    placed.below(*old.min(new)),
+                    middle - radius - 2.0,
+                    middle + radius + 2.0,
+                );
             }
         }
         let (last, note) = (pane.brokers.len().checked_sub(1)?, &replaced.bracket.note);
         let (band, line) = (pane.band, Line::of(pane, pane.marks));
         if newer.contains(&last)
+            && !placed.has_epochs()
             && pane.marks > band.bottom()
             && self.label(note, line, middle, &[Side::Over])
         {

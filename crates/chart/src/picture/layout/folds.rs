@@ -65,6 +65,7 @@ fn landmarks(log: &Log) -> Vec<Offset> {
     let ranges = spans.map(|own| &own.0).chain(brackets.map(|own| &own.offsets));
     let ranges = ranges.chain(log.numbers.iter().flat_map(|own| own.stretches.iter().take(3)));
     all.extend(ranges.filter(|own| !own.is_empty()).flat_map(|own| [own.start, own.end]));
+    all.extend(log.rows.iter().flat_map(|row| &row.epochs).map(|own| own.offsets.start));
     all
 }
 

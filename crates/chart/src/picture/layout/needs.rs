@@ -22,6 +22,8 @@ pub(crate) struct Needs<'a> {
     pub has_caption: bool,
     pub(super) can_scroll: bool,
     pub(super) has_controls: bool,
+    pub(super) is_presented: bool,
+    pub(super) has_epochs: bool,
     /// Whether the logs are of two runs.
     pub(super) compares: bool,
     pub(super) parts: Parts,
@@ -93,6 +95,9 @@ impl<'a> Needs<'a> {
             has_caption: false,
             can_scroll: true,
             has_controls: flow.has_controls,
+            is_presented: flow.is_presented,
+            has_epochs: flow.parts.has(Part::Epochs)
+                && logs.iter().any(|(own, _)| own.second_epoch.is_some()),
             compares: before.is_some(),
             parts: flow.parts,
             has_heartbeats: flow.has_heartbeats() && before.is_none(),

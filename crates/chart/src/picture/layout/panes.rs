@@ -3,7 +3,7 @@
 use super::cards::Style;
 use super::needs::{LogNeeds, Needs};
 use super::{EDGE, NARROW, Step};
-use crate::look::{COLUMN, CONTROL, LABELS};
+use crate::look::{COLUMN, CONTROL, LABELS, ROW, ROW_TIGHT};
 use crate::picture::parts::Part;
 use crate::shapes::Rect;
 use highwater_protocol::{NodeId, order};
@@ -14,6 +14,8 @@ pub(super) const ROW_WITH_NOTE: f64 = 52.0;
 const BAND: f64 = 26.0;
 const NAME: f64 = 80.0;
 const NOTES: f64 = 158.0;
+/// The width of a name above the role "leader, epoch 12".
+const NAME_WITH_EPOCH: f64 = 104.0;
 /// A log that would have less than this beside its notes has them below.
 const LOG: f64 = 5.0 * COLUMN;
 
@@ -25,6 +27,7 @@ pub(crate) enum Controls {
     /// Its name is its menu.
     Name,
     Menu,
+    Crash,
     CrashAndMenu,
 }
 
@@ -33,6 +36,7 @@ impl Controls {
         match self {
             Controls::None | Controls::Name => 4.0,
             Controls::Menu => CONTROL + 6.0,
+            Controls::Crash => 70.0,
             Controls::CrashAndMenu => CONTROL + 74.0,
         }
     }
@@ -69,6 +73,8 @@ pub(crate) struct Pane {
     /// How far beyond `right` a log may reach, if none of its cells is folded then.
     pub spare: f64,
     pub has_notes_below: bool,
+    /// Whether the rows have room for the brackets of epochs below their cells.
+    pub has_epochs: bool,
     /// From one follower's path to the next; 0 if there are none.
     pub path_pitch: f64,
     /// The controller, if it stands beside the rows.
@@ -89,7 +95,12 @@ impl Pane {
 
     /// The middle of a row's cells.
     pub(crate) fn middle(&self, row: usize) -> f64 {
-        self.top(row) + self.row / 2.0 - if self.has_notes_below { 6.0 } else { 0.0 }
+        let up = match self.has_notes_below {
+            true => 6.0,
+            false if self.has_epochs && self.row < ROW => 5.0,
+            false => 0.0,
+        };
+        self.top(row) + self.row / 2.0 - up
     }
 
     pub(crate) fn row_of(&self, broker: NodeId) -> Option<usize> {
@@ -175,6 +186,7 @@ fn has_line_above(needs: &Needs, step: Step, has_heading: bool, width: f64) -> b
 pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f64) -> Vec<Pane> {
     let controls = match width {
         _ if !needs.has_controls => Controls::None,
+        _ if needs.is_presented => Controls::Crash,
         ..NARROW => Controls::Name,
         _ if needs.is_figure() && !needs.is_collapsed => Controls::CrashAndMenu,
         760.0.. if !needs.is_collapsed => Controls::CrashAndMenu,
@@ -187,7 +199,12 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
         (needs.is_pair(width), if needs.parts.has(Part::Isr) { BAND } else { 6.0 }, width - EDGE);
     let racks = if is_pair { x } else { x + band };
     let name = racks + needs.racks(width);
-    let names = [racks, name, name + if width < NARROW { NAME - 4.0 } else { NAME }];
+    let name_width = match width {
+        ..NARROW => NAME - 4.0,
+        _ if needs.has_epochs && !is_pair => NAME_WITH_EPOCH,
+        _ => NAME,
+    };
+    let names = [racks, name, name + name_width];
     let has_heading = needs.logs.len() > 1 && !needs.is_collapsed || needs.compares;
     let has_above = has_line_above(needs, step, has_heading, width);
     let mut panes = vec![Pane::default(); needs.logs.len()];
@@ -202,6 +219,7 @@ pub(super) fn all(needs: &Needs, step: Step, (x, mut top): (f64, f64), width: f6
             row,
             names: (!is_pair || index == 1).then_some(names),
             controls,
+            has_epochs: needs.has_epochs && row >= ROW_TIGHT,
             heading: has_heading.then_some(top + LABELS - 4.0),
             above: if y > top { y - 8.0 } else { f64::MAX },
             ..Pane::default()

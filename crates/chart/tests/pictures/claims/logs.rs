@@ -80,7 +80,19 @@ pub(crate) fn of_replica(case: Case, id: NodeId, value: &OfReplica) -> bool {
     let is_replica = case.state().is_some_and(|state| state.replicas.contains(&id));
     let may_lead = is_in_isr || case.state().is_some_and(|state| state.elr.contains(&id));
     match *value {
-        Leader => leads,
+        Leader(epoch) => leads && epoch.is_none_or(|it| it == case.state().unwrap().leader_epoch),
+        Epoch { epoch, start, end } => {
+            let epoch_at = |offset| record(case, id, offset).map(|it| it.leader_epoch);
+            [start, end - 1].map(epoch_at) == [Some(epoch); 2] && epoch_at(start - 1) < Some(epoch)
+        }
+        AsksForEnd(epoch) => record(case, id, case.end(id) - 1).unwrap().leader_epoch <= epoch,
+        EndsEpoch(epoch, end) => {
+            let epoch_at = |offset| record(case, id, offset).map(|it| it.leader_epoch);
+            end <= case.end(id) && epoch_at(end - 1) <= Some(epoch)
+        }
+        AwaitsUncleanElection(timer) => {
+            case.leader().is_none() && !may_lead && timer.end() >= case.time
+        }
         Follower => is_replica && !leads,
         CatchingUp | OutOfSync => is_replica && !is_in_isr,
         Unassigned => !is_replica,

@@ -112,7 +112,7 @@ fn a_lessons_link_opens_its_step() {
     for first in ["#lesson=2".to_owned(), link::encode_exact(super::LESSONS[1]).unwrap()] {
         let mut state = follow(&first);
         send(&mut state, [Msg::Learn(Learn::Next)]);
-        assert!(state.caveats().contains("this step, without your answers and changes"));
+        assert!(state.caveats().contains("this step with the script as it is now"));
         let other = follow(&copied(&mut state, Share::Link));
         assert_eq!((other.lessons.place.unwrap().1, &other.name), (1, &state.name));
     }
