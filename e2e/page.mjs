@@ -5,7 +5,7 @@ import { by, tab, ui, use } from "./controls.mjs";
 
 /** Waits until a run is on screen and the page (or a frame) responds. */
 export async function ready(page) {
-  await page.waitForSelector(`:root:not([data-busy], :has(#placeholder)) :is(${by("verdict")}, ${by("stage")}, ${by("sweep")}, .lesson ~ * ${by("flow")})`);
+  await page.waitForSelector(`:root:not([data-busy], :has(#placeholder)) :is(${by("verdict")}, ${by("stage")}, ${by("sweep")}, .slide, .lesson ~ * ${by("flow")})`);
 }
 
 /** Opens the page and waits until it is ready. */

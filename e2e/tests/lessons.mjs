@@ -231,8 +231,8 @@ test("an author opens a lesson, and hands it out as a link", async ({ page, newP
   await use(other, ui.nextStep).click();
   await write(other, `# Mine.\n${await script(other)}`);
   await other.reload();
-  await find.firstAnswer(other).click();
-  await use(other, ui.nextStep).click();
+  await other.getByRole("heading", { name: "Have broker 3 take over" }).waitFor();
+  await editor(other);
   assert.match(await script(other), /^# Mine/);
 });
 
@@ -249,7 +249,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
         await page.waitForSelector(`.hints li:nth-child(${count})`);
         await uncovered(page, `.hints li:nth-child(${count})`);
       }
-      await page.click(ui.hint, { force: true, clickCount: 3 });
+      await use(page, ui.hint).click({ force: true, clickCount: 3 });
       await ready(page);
       assert.equal(await script(page), start);
       await use(page, ui.solve).click();

@@ -123,7 +123,9 @@ test("the first visit ends with lines to copy", async ({ page, context, url }) =
 
 test("the arrow keys pass over a folded group of examples, until it is opened", async ({ page, url }) => {
   await open(page, url);
-  await use(page, ui.exampleGroup).first().focus();
+  await use(page, ui.examples).click();
+  await page.waitForFunction((field) => document.activeElement.matches(field), ui.findScript);
+  await page.locator(ui.exampleGroup).first().focus();
   await page.keyboard.press("ArrowDown");
   assert.ok(await hasFocus(page, ui.exampleGroup));
   await page.keyboard.press("Enter");

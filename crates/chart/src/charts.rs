@@ -47,6 +47,12 @@ pub struct Extras<'a> {
     pub wall: Option<&'a dyn Fn(Time) -> Time>,
 }
 
+impl Extras<'_> {
+    pub fn presented() -> Self {
+        Extras { fits: true, has_clock: true, is_presented: true, ..Extras::default() }
+    }
+}
+
 /// An earlier run, whose charts stand above those of the later one.
 #[derive(Clone, Copy)]
 pub struct Ghost<'a> {
@@ -135,10 +141,8 @@ impl Chart {
         options: &Options,
         cache: &mut Cache,
     ) -> (Chart, Overlay) {
-        let extras =
-            Extras { fits: true, has_clock: true, is_presented: true, ..Extras::default() };
         let account = Account::default();
-        let mut frame = frame(run, &account, options, cache, extras);
+        let mut frame = frame(run, &account, options, cache, Extras::presented());
         frame.end = frame.end.min(now);
         frame.lay_out()
     }

@@ -6,6 +6,7 @@ use crate::job::{Job, analysed};
 use highwater_explain::Analysis;
 use highwater_protocol::{Acks, Micros};
 use highwater_scenario::{Plan, title};
+use highwater_sim::ledger::harms::Owner;
 use highwater_words::Lang;
 
 const REPLICAS: &str = "replication.factor";
@@ -32,12 +33,21 @@ type Harm = (u64, u64, Micros);
 
 fn harm(analysis: &Analysis) -> Harm {
     let cards = analysis.assessment.scorecards();
-    let producers = cards.of(highwater_sim::ledger::harms::Owner::Producer);
+    let producers = cards.of(Owner::Producer);
     let outage = producers.map(|card| card.outages.time).max().unwrap_or_default();
     (cards.sum(|card| card.sent.lost), cards.sum(|card| card.processed.skipped), outage)
 }
 
 impl Finding {
+    fn new(failure: &str, run: &Analysis, lang: Lang) -> Finding {
+        Finding {
+            failure: failure.to_owned(),
+            verdict: run.assessment.first_line(lang),
+            script: run.script.clone(),
+            harm: harm(run),
+        }
+    }
+
     fn loses(&self) -> bool {
         self.harm.0 > 0
     }
@@ -82,13 +92,8 @@ fn failures() -> impl Iterator<Item = Failure> {
 /// `None` if the failure doesn't apply.
 async fn against(design: &str, failure: &Failure, lang: Lang) -> Option<Finding> {
     let job = Job { design: design.to_owned(), values: Vec::new(), failure: Some(failure.clone()) };
-    let worst = job.worst_by(harm, lang).await?;
-    Some(Finding {
-        failure: failure.name(lang).to_owned(),
-        verdict: worst.assessment.first_line(lang),
-        script: title::set(&worst.script, failure.name(lang)),
-        harm: harm(&worst),
-    })
+    let worst = Finding::new(failure.name(lang), &*job.worst_by(harm, lang).await?, lang);
+    Some(Finding { script: title::set(&worst.script, &worst.failure), ..worst })
 }
 
 /// The lowest value that a written topic has.
@@ -106,11 +111,19 @@ fn is_weak(plan: &Plan, key: &str) -> bool {
     }
 }
 
-/// The first loss that one of the settings prevents. The design's weak settings come first, and
-/// then those that it leaves to a default. `None` once there is no such loss.
+/// The first loss that one of the settings prevents: in the script as it is, then against each
+/// failure, and then with a weak value in place of a default. `None` once there is no such loss.
 pub async fn next_step(design: &str, lang: Lang) -> Option<Step> {
     let plan = planned(design, lang).ok()?;
-    let (weak, safe): (Vec<_>, Vec<_>) = SETTINGS.into_iter().partition(|it| is_weak(&plan, it[0]));
+    // With two replicas, a minimum of 2 would stop writes at every failure.
+    let settings = SETTINGS.into_iter().filter(|it| it[0] != MINIMUM || !is_weak(&plan, REPLICAS));
+    let (weak, safe): (Vec<_>, Vec<_>) = settings.partition(|it| is_weak(&plan, it[0]));
+    let own = Finding::new("", &*analysed(design.to_owned(), None, lang).await.ok()?, lang);
+    for setting in weak.iter().filter(|_| own.loses()) {
+        if let Some(step) = prevented(&own, setting, lang).await {
+            return Some(step);
+        }
+    }
     if let Some(step) = first_loss(design, &weak, lang).await {
         return Some(step);
     }
@@ -130,23 +143,26 @@ async fn first_loss(design: &str, settings: &[[&str; 3]], lang: Lang) -> Option<
         let Some(loss) = against(design, &failure, lang).await.filter(Finding::loses) else {
             continue;
         };
-        for [key, value, _] in settings {
-            let (Ok(safer), Ok(fixed)) =
-                (with_value(design, key, value, lang), with_value(&loss.script, key, value, lang))
-            else {
-                continue;
-            };
-            // One run could be lucky, and a cluster that refuses every write loses nothing either.
-            if against(&safer, &failure, lang).await.is_some_and(|it| !it.loses())
-                && let Ok(run) = analysed(fixed.clone(), None, lang).await
-                && harm(&run).0 == 0
-                && run.assessment.scorecards().sum(|card| card.sent.acknowledged) > 0
+        for setting @ [key, value, _] in settings {
+            // One run could be lucky.
+            if let Ok(safer) = with_value(design, key, value, lang)
+                && against(&safer, &failure, lang).await.is_some_and(|it| !it.loses())
+                && let Some(step) = prevented(&loss, setting, lang).await
             {
-                return Some(Step { loss, supposed: None, fix: format!("{key}={value}"), fixed });
+                return Some(step);
             }
         }
     }
     None
+}
+
+async fn prevented(loss: &Finding, [key, value, _]: &[&str; 3], lang: Lang) -> Option<Step> {
+    let fixed = with_value(&loss.script, key, value, lang).ok()?;
+    let run = analysed(fixed.clone(), None, lang).await.ok()?;
+    // A cluster that refuses every write loses nothing either.
+    let writes = run.assessment.scorecards().sum(|card| card.sent.acknowledged) > 0;
+    let step = Step { loss: loss.clone(), supposed: None, fix: format!("{key}={value}"), fixed };
+    (writes && harm(&run).0 == 0).then_some(step)
 }
 
 /// The design with a safe value for each weak setting.

@@ -35,6 +35,7 @@ page-gif-cancel = Cancel
 page-embed = Embed
 page-link-copied = Link copied. It opens this script at { $time }.
 page-link-local = Its address isn't public. Others can open the script with `highwater open LINK`.
+page-lesson-local = Its address isn't public. Others can put the part from `#` after the address of any playground.
 page-link-by-hand = Copy this link:
 page-help = Help
 page-help-hint = marks and keys
@@ -1080,16 +1081,16 @@ safety-testing = Trying other failures…
 safety-next-failure = Try the next failure
 safety-still-loses = Another failure still loses records: “{ $failure }”.
 # $setting, $failure
-safety-would-lose = One more setting is only safe by default. With `{ $setting }`, this failure would lose records: “{ $failure }”.
+safety-would-lose = The script leaves one more setting to its default. With `{ $setting }`, this failure would lose records: “{ $failure }”.
 safety-untested = No failure could be run against this script.
 safety-tested = Your script was run with the topic's settings and `acks` as above, against { $count } failures. Other failures or instants can do more harm.
 safety-tested-other = Your script can't take these settings, so a cluster of three brokers was run against { $count } failures. Other failures or instants can do more harm.
 safety-topic = Topic
 safety-producer = Producer
 safety-consumer = Consumer
-safety-why-replicas = Keeps each record on several brokers. Set it when you create the topic.
+safety-why-replicas = Keeps several copies of each record. Put their brokers in different zones, so that they don't lose power together.
 safety-why-minimum = Refuses writes while too few replicas are in sync, so no acknowledged record has a single copy.
-safety-why-unclean = Waits for a replica with every committed record, and never elects an outdated one.
+safety-why-unclean = Waits for a replica that was in sync, instead of electing an outdated one. That doesn't help if the replica has lost its data.
 safety-why-acks = The leader acknowledges a record only when all in-sync replicas have it. Your code must still handle a failed send.
 safety-why-idempotence = A retry doesn't write a record twice.
 safety-why-commit = Commit in your code, after processing. A crash then repeats records, and skips none.
@@ -1155,6 +1156,7 @@ page-key-undo = undo the last change to the script
 page-key-zoom = whole log or its tail
 page-key-help = this help
 page-key-present = present the run on a projector
+page-key-share = share, or write a note at this moment
 page-present = Present
 
 ## Page: legend
@@ -2972,8 +2974,8 @@ txn-hanging =
 # $name, $count
 txn-aborted =
     { $count ->
-        [one] { $count } acknowledged record of producer { $name } was aborted with its transaction
-       *[other] { $count } acknowledged records of producer { $name } were aborted with their transaction
+        [one] { $count } acknowledged record of producer { $name } is in a failed transaction, which ends in an abort
+       *[other] { $count } acknowledged records of producer { $name } are in a failed transaction, which ends in an abort
     }
 # $name, $count
 txn-read-aborted =
@@ -4081,9 +4083,9 @@ flow-newer = newer records, same offsets
     .short = newer records
     .shorter = newer
 # $alone, $sent
-flow-alone-and-under-way = { $alone } only here, { $sent } on their way
+flow-alone-and-under-way = { $alone } only here, { $sent } on the way
     .short = { $alone } only here, { $sent } sent
-flow-on-their-way = { $count } on their way
+flow-on-their-way = { $count } on the way
 flow-isolated = cut off from its followers
     .short = cut off
 flow-copies-from = copies from { $broker }

@@ -282,6 +282,7 @@ impl State {
             Some(Work::Draw(form)) => self.share(form),
             None => {}
         }
+        self.ask_about_safety();
         std::mem::take(&mut self.effects)
     }
 

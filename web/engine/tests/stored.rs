@@ -119,6 +119,17 @@ fn stored_links_open_at_their_instants() {
 }
 
 #[test]
+fn a_stored_link_to_a_lesson_has_its_step_and_its_script() {
+    let address = include_str!("../../../stored/links/lesson.txt");
+    let fragment = address[address.find('#').expect("it is a link")..].trim().to_owned();
+    let mut state = open(Opening { fragment, ..Opening::default() });
+    state.update(Msg::Learn(Learn::Loaded(vec![Markdown::parse(LESSON); 2])));
+    let script = "brokers 1..3\ntopic orders replicas=[1,3,2]\nproducer web acks=all rate=10/s\n\
+                  at 5s crash broker 1\nrun 25s\n";
+    assert_eq!((state.lessons.place, &*state.text), (Some((1, 1)), script));
+}
+
+#[test]
 fn a_stored_lesson_keeps_every_line() {
     let lesson = format!("{:?}", Markdown::parse(LESSON).lesson().expect("it has no errors"));
     for line in LESSON.lines().filter(|line| !line.starts_with("```")) {

@@ -21,6 +21,9 @@ pub(crate) fn send_aside(to: Callback<Msg>) {
 
 fn send(msg: Msg, on: &Callback<Msg>) {
     let is_aside = dom::query(".workspace").is_some();
+    if is_aside && msg == Msg::Open(Some(Overlay::Share)) {
+        return;
+    }
     if is_aside && msg == Msg::Open(None) {
         ASIDE.with_borrow(Clone::clone).emit(Msg::Open(None));
     }
@@ -166,6 +169,7 @@ fn character(key: &str) -> Option<Msg> {
         "e" => Some(Msg::EditScript),
         "r" => Some(Msg::GoToTab(Tab::Records)),
         "c" => Some(Msg::GoToTab(Tab::Compare)),
+        "s" => Some(Msg::Open(Some(Overlay::Share))),
         "p" => Some(Msg::Tour(TourMove::Present)),
         "?" => Some(Msg::Open(Some(Overlay::Help))),
         _ => None,

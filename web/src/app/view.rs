@@ -204,7 +204,7 @@ impl Layout<'_> {
                     </button>
                 }
                 { self.banners() }
-                if page.empty { <Empty /> }
+                if page.empty && page.lesson.is_none() { <Empty /> }
                 if page.errors && (embed || page.run.is_none()) { <NoRun /> }
                 if page.is_told { <Title /> }
                 if run.is_some() {

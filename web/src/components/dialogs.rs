@@ -11,8 +11,15 @@ use crate::i18n::Texts;
 use crate::msg::{Learn, Msg, Overlay, Own, Share};
 use crate::store::{Ui, use_ui};
 use crate::view::{Icon, Page};
+use std::cell::Cell;
 use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
+
+thread_local! {
+    /// What gets the focus back from a dialog that has just gone.
+    static BEFORE: Cell<Option<HtmlElement>> = Cell::default();
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct DialogProps {
@@ -32,15 +39,19 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let node = use_node_ref();
     let shown = node.clone();
     use_effect_with((), move |()| {
-        let before = document().active_element().and_then(|e| e.dyn_into().ok());
-        if let Some(dialog) = shown.cast::<web_sys::HtmlElement>()
+        // One that takes the place of another dialog returns it to the same place.
+        let before = BEFORE.take().or_else(|| document().active_element()?.dyn_into().ok());
+        if let Some(dialog) = shown.cast::<HtmlElement>()
             && let Ok(show) = js_sys::Reflect::get(&dialog, &"showModal".into())
             && let Some(show) = show.dyn_ref::<js_sys::Function>()
         {
             let _ = show.call0(&dialog);
         }
         // As long as the dialog is there, nothing beside it takes the focus.
-        move || clock::next_frame(move |_| dom::focus_on(before))
+        move || {
+            BEFORE.set(before);
+            clock::next_frame(|_| dom::focus_on(BEFORE.take()));
+        }
     });
     html! {
         <dialog class={props.class} ref={node} onclose={ui.say(Msg::Open(None))}
@@ -112,7 +123,7 @@ fn help(ui: &Ui, shortcuts: bool, x: &'static Texts) -> Html {
 }
 
 fn keys(x: &'static Texts) -> Html {
-    let rows: [(&[&str], &str); 16] = [
+    let rows: [(&[&str], &str); 17] = [
         (&["Space"], x.key_play),
         (&[",", "."], x.key_message),
         (&["←", "→"], x.key_step),
@@ -127,6 +138,7 @@ fn keys(x: &'static Texts) -> Html {
         (&["Ctrl", "Z"], x.key_undo),
         (&["R"], x.key_records),
         (&["C"], x.key_compare),
+        (&["S"], x.key_share),
         (&["P"], x.key_present),
         (&["?"], x.key_help),
     ];

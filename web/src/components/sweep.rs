@@ -121,7 +121,9 @@ impl Component for SweepPanel {
                 } else {
                     <progress aria-label={t.running}></progress>
                 }
-                <button onclick={ui.say(Msg::Desk(Desk::Script))}>{ highwater_words::page(ui.lang).close }</button>
+                <button onclick={ui.say(Msg::Desk(Desk::Script))}>
+                    { highwater_words::page(ui.lang).close }
+                </button>
             </div>
         }
     }

@@ -46,7 +46,9 @@ pub(crate) fn VerdictPanel(props: &VerdictProps) -> Html {
                     { second }
                 </p>
             }
-            <div class="next" tabindex="-1">{ next(&ui, &verdict.next, x) }</div>
+            <div class={classes!("next", is_long(&verdict.next).then_some("long"))} tabindex="-1">
+                { next(&ui, &verdict.next, x) }
+            </div>
             if props.offers_table { { against_failures(&ui) } }
             if let Some(why) = &verdict.no_effect {
                 <p class={if is_replaced { "second" } else { "remarks" }} role="status"
@@ -59,6 +61,13 @@ pub(crate) fn VerdictPanel(props: &VerdictProps) -> Html {
             if !ui.embed { { failures(&ui, verdict, x) } }
         </section>
     }
+}
+
+/// Whether a phone has no room beside its buttons.
+fn is_long(next: &Next) -> bool {
+    const BESIDE_MAX: usize = 24;
+    matches!(next, Next::Harden { words, .. } | Next::Decide { keep: words, .. }
+        if words.chars().count() > BESIDE_MAX)
 }
 
 fn against_failures(ui: &Ui) -> Html {
@@ -167,7 +176,8 @@ fn next(ui: &Ui, next: &Next, x: &'static Texts) -> Html {
         Next::Learn | Next::Normal => why(x.why_ask),
         Next::Wait => html! { <span class="muted finding">{ x.finding_fix }</span> },
         Next::Testing => {
-            html! { <span class="muted finding">{ highwater_words::safety(ui.lang).testing }</span> }
+            let words = highwater_words::safety(ui.lang).testing;
+            html! { <span class="muted finding">{ words }</span> }
         }
         Next::Harden { words, msg, .. } => primary("harden", words, msg.clone()),
         Next::Ask => primary("cure-ask", x.advice_ask, Msg::Advise),

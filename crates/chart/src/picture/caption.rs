@@ -110,6 +110,12 @@ impl ClusterPicture {
         })
     }
 
+    /// The instants at which the caption has told all of some turning points that belong together.
+    pub fn turning_points(&self) -> impl Iterator<Item = Time> {
+        let groups = self.moments.chunk_by(|one, next| next.time <= one.time + TOGETHER);
+        groups.map(|group| group[group.len() - 1].time)
+    }
+
     /// The instant whose caption tells most of what happened after one time and up to another.
     pub fn news(&self, after: Time, until: Time) -> Option<Time> {
         let new = self.moments.iter().filter(|moment| after < moment.time && moment.time <= until);

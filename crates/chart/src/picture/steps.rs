@@ -247,10 +247,11 @@ impl ClusterPicture {
             name => name,
         };
         let logged = |broker| {
-            with_rest(
-                run.probe(timed.time, |probe| probe.record(broker, self.partition, offset)),
-                end - start,
-            )
+            let record = run.probe(timed.time, |it| it.record(broker, self.partition, offset));
+            // After a loss, a bare number would be taken for the offset.
+            let is_shifted = run.schedule().producers.len() == 1
+                && record.is_some_and(|it| it.first_value != offset.unsigned_abs());
+            with_rest(record.filter(|it| !is_shifted || it.kind != BatchKind::Data), end - start)
         };
         let mut text = match &timed.event {
             Event::Moment => self.caption(timed.time, &super::Motion::Paused).text,

@@ -13,7 +13,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Files that only the page or a tool with the page can open, and the tests that do.
-const OPENED_ELSEWHERE: [(&str, &str); 5] = [
+const OPENED_ELSEWHERE: [(&str, &str); 6] = [
+    ("links/lesson.txt", "web/engine/tests/stored.rs"),
     ("browser/storage.txt", "web/engine/tests/stored.rs"),
     ("browser/scripts-2.txt", "web/engine/tests/stored.rs"),
     ("site/single.html", "crates/cli/src/site/single.rs"),

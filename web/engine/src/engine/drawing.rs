@@ -51,7 +51,7 @@ impl Done {
         Rc::clone(&drawn.insert((charted, Rc::new(picture))).1)
     }
 
-    /// The one chart of a presentation. It ends at the instant shown.
+    /// The one chart of a presentation. It ends at the instant shown, and marks the harms at last.
     pub(crate) fn chart_so_far(
         &self,
         partition: PartitionId,
@@ -62,7 +62,11 @@ impl Done {
         let (panels, id) = (vec![PanelKind::Actions, PanelKind::Offsets], "charts".to_owned());
         let options =
             Options { width, height_wanted, partition, window: None, panels, language, id };
-        Chart::presented(&self.run, now, &options, &mut self.cache.borrow_mut())
+        let cache = &mut self.cache.borrow_mut();
+        match now < self.end() {
+            true => Chart::presented(&self.run, now, &options, cache),
+            false => self.all_charts().with_overlay(&options, cache, Extras::presented()),
+        }
     }
 }
 

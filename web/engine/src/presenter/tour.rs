@@ -20,7 +20,8 @@ impl State {
                 (done.assessment.first_line(self.lang), done.assessment.tone().word())
             }
             (Some(step), _) => (step.text.clone(), "note"),
-            (_, Some(stop)) => (stop.text.clone(), "note"),
+            (_, Some(stop)) if !stop.text.is_empty() => (stop.text.clone(), "note"),
+            (_, Some(_)) => (caption, "note"),
             _ if caption.is_empty() => (title.clone(), "note"),
             _ => (caption, "caption"),
         };

@@ -7,6 +7,9 @@ use crate::msg::{Effect, Harden, Msg, Overlay};
 use crate::view::{Checklist, Next};
 use highwater_web_messages::sweep::{Answer, NextFailure, Question};
 
+/// In a link's `charts`, it says that the reader is on this way.
+pub(super) const SAFER: &str = "safer";
+
 #[derive(Default)]
 pub(super) struct Hardening {
     /// The script whose fix the reader has kept.
@@ -20,20 +23,38 @@ pub(super) struct Hardening {
 }
 
 impl State {
-    /// The reader keeps a change. The way to safe settings goes on if that has prevented a loss.
-    pub(super) fn harden_after_fix(&mut self) {
+    /// Whether the change that the reader is trying has prevented a loss.
+    fn has_prevented_loss(&self) -> bool {
         let compared = self.before.contrasted.as_ref().filter(|_| !self.before.is_pinned);
         let lost = compared.map(|it| {
             it.contrast.assessments.each_ref().map(|it| it.scorecards().sum(|card| card.sent.lost))
         });
-        let is_prevented = lost.is_some_and(|[before, after]| before > 0 && after == 0);
-        if is_prevented && !self.embed && self.lessons.place.is_none() {
-            self.hardening.kept = Some(self.text.to_string());
+        lost.is_some_and(|[before, after]| before > 0 && after == 0)
+    }
+
+    /// The reader keeps a change.
+    pub(super) fn harden_after_fix(&mut self) {
+        if self.has_prevented_loss() {
+            self.resume_hardening();
         }
     }
 
-    fn is_hardening(&self) -> bool {
+    pub(super) fn resume_hardening(&mut self) {
+        self.hardening.kept = Some(self.text.to_string());
+    }
+
+    fn has_kept(&self) -> bool {
         self.hardening.kept.as_deref() == Some(&*self.text)
+    }
+
+    /// Whether the address must say so, for a reload to offer the next failure too.
+    pub(super) fn is_on_way_to_safety(&self) -> bool {
+        self.has_kept() || self.has_prevented_loss() || self.opened_failure().is_some()
+    }
+
+    fn is_hardening(&self) -> bool {
+        let is_offered = !self.embed && !self.is_receiving() && self.lessons.place.is_none();
+        is_offered && self.has_kept()
     }
 
     /// The outer `None` while the answer isn't there.
@@ -78,7 +99,9 @@ impl State {
     }
 
     fn opened_failure(&self) -> Option<&NextFailure> {
-        self.hardening.opened.as_ref().filter(|opened| opened.script == *self.text)
+        // After a reload, the failure shown is found anew.
+        let mut known = self.hardening.opened.iter().chain(self.next_failure());
+        known.find(|failure| failure.script == *self.text)
     }
 
     /// The verdict's button, while the reader is on that way.
@@ -114,15 +137,21 @@ impl State {
                 if let Some(next) = self.next_failure().cloned() {
                     self.open_failure(next.script.clone());
                     self.hardening.opened = Some(next);
+                    self.remember();
                 }
             }
             Harden::Fix => {
                 if let Some(fixed) = self.opened_failure().map(|opened| opened.fixed.clone()) {
                     self.keep_as_earlier();
                     self.change_to(&fixed);
+                    // The instant of the loss may mean nothing in this run.
+                    self.arrival = Some(Arrival { is_linked: true, ..Arrival::default() });
                 }
             }
-            Harden::Watch(script) => self.open_failure(script),
+            Harden::Watch(script) => {
+                self.open_failure(script);
+                self.remember();
+            }
             Harden::Answered(question, answer) => {
                 let Hardening { asked, answers, .. } = &mut self.hardening;
                 if asked.take_if(|asked| *asked == question).is_some() {
@@ -140,6 +169,5 @@ impl State {
         self.arrival = Some(Arrival { is_linked: true, ..Arrival::default() });
         self.tab = self.first_tab();
         self.bring(script, Origin::Link);
-        self.remember();
     }
 }

@@ -31,7 +31,7 @@ impl State {
         self.tour.presenting.as_ref().is_some_and(|it| it.prepared.is_some())
     }
 
-    /// A link without an instant begins at the start, as a click does.
+    /// It begins at the start, unless a link names an instant, or the teacher has just left one.
     pub(super) fn present(&mut self) {
         let has_lesson = self.lessons.place.is_some() || self.lessons.unparsed.is_some();
         if self.embed || has_lesson || self.is_presenting() || self.text.trim().is_empty() {
@@ -48,6 +48,7 @@ impl State {
             Some(arrival) => {
                 arrival.time = arrival.time.filter(|_| arrival.is_linked).or(Some(Time::ZERO))
             }
+            None if self.tour.left_at == Some(self.time) => {}
             None => self.seek(Time::ZERO),
         }
         if self.script.text() == &*self.text {
@@ -59,6 +60,7 @@ impl State {
         self.return_to_prepared();
         if let Some(presenting) = self.tour.presenting.take() {
             self.tour.is_told = presenting.was_told;
+            self.tour.left_at = self.arrival.as_ref().map_or(Some(self.time), |it| it.time);
             self.pause();
             self.remember_soon();
         }

@@ -1,5 +1,6 @@
 //! The script: typed, loaded, changed by controls, read and run.
 
+use super::hardening::SAFER;
 use super::keeping::Origin;
 use super::touring::Touring;
 use super::{Arrival, Stage, State, Work};
@@ -302,6 +303,9 @@ impl State {
                 self.is_partition_alone = is_alone;
                 self.open_earlier(fragment);
                 self.open_linked_sweep(fragment);
+                if view.charts.iter().any(|name| name == SAFER) {
+                    self.resume_hardening();
+                }
                 if link::is_presented(fragment) {
                     self.present();
                 }

@@ -1,12 +1,13 @@
 //! Links to what is shown, and what a reload finds again.
 
 use super::address::{Reach, reach};
+use super::hardening::SAFER;
 use super::{Arrival, State};
 use crate::engine::{self, CutShort, join};
 use crate::msg::{Effect, Overlay, Share, Tab};
 use crate::text::{instant, snippet};
 use crate::view::{Fate, Filter, Zoom};
-use highwater_scenario::link::{self, LinkError, SHARED, Selection, View};
+use highwater_scenario::link::{self, EDITOR, LinkError, SHARED, Selection, View};
 use highwater_scenario::{presets, title};
 use highwater_series::GraphKind;
 
@@ -58,11 +59,21 @@ impl State {
             let (topic, partition) = (topic.to_owned(), number.parse().ok()?);
             Some(Selection { topic, partition, broker: None })
         });
-        let charts = self.view_names().into_iter().chain(is_told.then(|| SHARED.to_owned()));
+        let charts = self.view_names().into_iter().chain(self.screen_names(is_told));
         let view = View { time, selection, why, charts: charts.collect(), ..View::default() };
         let window = window.map(|it| it.to_string()).unwrap_or_default();
         let present = if self.is_presenting() { link::PRESENT } else { "" };
         format!("{script}{view}{window}{}{present}", self.before.link)
+    }
+
+    /// Which screen a link opens, if its script doesn't tell. That of a failure has a title, which
+    /// would open the receiver's screen.
+    fn screen_names(&self, is_told: bool) -> Vec<String> {
+        match is_told {
+            true => vec![SHARED.to_owned()],
+            false if self.is_on_way_to_safety() => vec![EDITOR.to_owned(), SAFER.to_owned()],
+            false => Vec::new(),
+        }
     }
 
     fn shown(&self) -> Arrival {
@@ -267,6 +278,7 @@ impl State {
         };
         let said = match reach {
             Reach::Public => said,
+            Reach::Local if self.lessons.place.is_some() => join(&said, x.lesson_local),
             Reach::Local => join(&said, x.link_local),
             Reach::File => join(&said, x.link_in_file),
         };
@@ -300,7 +312,8 @@ impl State {
                     && self.watching.until.is_some()
                     && !self.is_presenting() =>
             {
-                format!("{script}{}", self.before.link)
+                let view = View { charts: self.screen_names(false), ..View::default() };
+                format!("{script}{view}{}", self.before.link)
             }
             _ if linked => self.fragment(),
             _ => "#".to_owned(),

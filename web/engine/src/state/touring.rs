@@ -19,6 +19,8 @@ pub struct Touring {
     /// The rate at which playing goes to a stop, and that stop.
     leg: Option<(u64, Time)>,
     pub(super) presenting: Option<Presenting>,
+    /// The instant at which the last presentation ended.
+    pub(super) left_at: Option<Time>,
 }
 
 impl State {
@@ -58,6 +60,11 @@ impl State {
     /// The author's nearby notes. A narrated run without any stops at the steps of its story.
     pub(crate) fn stops(&self) -> Vec<Stop> {
         match self.done.as_ref().filter(|_| !self.lessons.is_guessing()) {
+            // A step of the story also tells how a wait ends, so an audience gets captions.
+            Some(done) if done.notes().is_empty() && self.is_presenting() => {
+                let stop = |time| Stop { time, label: String::new(), text: String::new() };
+                self.flowing().iter().flat_map(|it| it.flow.turning_points()).map(stop).collect()
+            }
             Some(done) if done.notes().is_empty() && self.tour.is_told => done.steps(self.lang),
             Some(done) => self.notes_of(done),
             None => Vec::new(),

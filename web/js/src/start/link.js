@@ -66,7 +66,7 @@ export async function showLink(dictionary, parsed) {
   const words = note(text);
   stop.children[1].textContent = words ?? "";
   stop.hidden = !words;
-  script.hidden = Boolean(words) || /&charts=[^&]*shared/.test(location.hash);
+  script.hidden = Boolean(words) || /&charts=[^&]*shared|&present/.test(location.hash);
   script.textContent = text.slice(0, SHOWN_MAX);
   place.removeAttribute("hidden");
 }

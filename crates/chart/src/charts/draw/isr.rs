@@ -4,7 +4,7 @@ use super::{baseline, fitting, titles};
 use crate::charts::model::{Isr, overlap};
 use crate::claims::{Members, OfLog};
 use crate::frame::Frame;
-use crate::look::LANE_TIGHT;
+use crate::look::{LANE, LANE_TIGHT};
 use crate::scale::ValueScale;
 use crate::shapes::{Anchor, Class, Rect, Shape};
 use crate::terms::Term;
@@ -13,6 +13,9 @@ use highwater_explain::message::figures::short_instant;
 use highwater_sim::ledger::Interval;
 use highwater_words::count;
 use std::cmp::Reverse;
+
+/// The page's button "+ Chart" lies over so much of the first title's row.
+const ADD_CHART: f64 = 100.0;
 
 pub(super) fn draw(frame: &mut Frame, isr: &Isr, rect: Rect, is_low: bool) {
     let row = Rect { y: rect.bottom() - LANE_TIGHT, height: LANE_TIGHT - 1.0, ..rect };
@@ -94,7 +97,10 @@ fn name_smallest(frame: &mut Frame, isr: &Isr, row: Rect) -> Option<()> {
     }
     let time = frame.wall_clock(span.0, 1_000_000).unwrap_or_else(|| short_instant(span.0));
     let texts = usual.reworded(&|text| frame.words.isr_at(text, &time));
-    let room = frame.beside_title;
+    let mut room = frame.beside_title;
+    if frame.extras.scrolls && room.y < LANE {
+        room.width -= ADD_CHART;
+    }
     if !frame.is_narrow() {
         frame.write_in_margin(class, &texts, baseline(row));
     } else if let Some(text) = fitting(&texts, class, room.width).filter(|_| isr.names.is_empty()) {

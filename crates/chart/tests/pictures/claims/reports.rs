@@ -211,7 +211,7 @@ fn each_follower_has_a_path_that_passes_no_cell() {
 fn copies_under_way_are_told_from_records_in_one_log() {
     let script = SLOW_FOLLOWER.replace("at 5s slow broker 3 by 1000 for 20s", "");
     let svg = picture(&script, 4_990, (902, 260));
-    assert!(svg.contains(">1 only here, 2 on their way<"), "{svg}");
+    assert!(svg.contains(">1 only here, 2 on the way<"), "{svg}");
 }
 
 #[test]

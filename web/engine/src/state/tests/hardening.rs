@@ -27,7 +27,7 @@ fn press(state: &mut State) -> String {
         Next::Prevent(fix) => (fix.label, Msg::Try(fix.harm, fix.script)),
         Next::Decide { keep, .. } => (keep, Msg::Pin(false)),
         Next::Harden { words, msg, .. } => (words, msg),
-        other => panic!("{other:?}"),
+        other => panic!("{other:?} for:\n{}", state.text),
     };
     send(state, [msg]);
     words
@@ -102,4 +102,21 @@ fn a_checklist_that_did_not_load_is_asked_for_again() {
     assert!(checklist(&mut state).status.contains("Check your connection"));
     send(&mut state, [Msg::Open(None)]);
     assert_eq!(checklist(&mut state).groups.len(), 3);
+}
+
+#[test]
+fn a_reload_goes_on_from_any_step() {
+    let mut state = open(Opening::default());
+    send(&mut state, [Msg::Seek(Time(5_000_000))]);
+    press(&mut state);
+    for _ in 1..10 {
+        let Some(Effect::SetFragment(address)) = state.update(Msg::Remember).pop() else {
+            panic!()
+        };
+        let mut again = open(Opening::default());
+        send(&mut again, [Msg::Fragment(address.clone())]);
+        assert!(!again.is_receiving(), "{address}");
+        assert!((0..10).any(|_| press(&mut again) == "Settings to take to work"), "{address}");
+        press(&mut state);
+    }
 }

@@ -61,6 +61,10 @@ fn a_crash_on_the_spot_changes_nothing_that_lasts() {
     headings(&mut state, &[TourMove::Go; 2]);
     let mut effects = send(&mut state, [Msg::Tour(TourMove::Toggle(NodeId(2)))]);
     assert_eq!(slide(&state).heading, "At 15.1 s: broker 2 crashed");
+    let later = headings(&mut state, &[TourMove::Go]);
+    assert!(later[0].contains("broker 3 became leader"), "{later:?}");
+    let leader = state.view.as_ref().unwrap().metadata.partition(state.partition).unwrap().leader;
+    assert_eq!(leader, Some(NodeId(3)));
     assert!(!headings(&mut state, &[TourMove::Go; 12]).contains(&"Over".to_owned()));
     effects.extend(send(&mut state, [Msg::Remember]));
     let is_lasting = |it: &&Effect| it.edits_text() || matches!(it, Effect::Store(_));
@@ -74,6 +78,7 @@ fn a_crash_on_the_spot_changes_nothing_that_lasts() {
     send(&mut state, [Msg::Tour(TourMove::Stop)]);
     assert!(!state.is_presenting() && !state.is_receiving());
     assert_eq!((&*state.text, &*state.library.scripts()[0].text), (&*prepared, &*prepared));
+    assert_eq!(headings(&mut state, &[TourMove::Present]), ["Who leads?"]);
 }
 
 #[test]
