@@ -85,7 +85,7 @@ impl Dropdown {
                     aria-haspopup={popup} aria-expanded={is_open.to_string()}
                     data-testid={id}>{ label }</button>
                 if let Some(rows) = rows { <List {id} {title} {rows} /> }
-                { panel }
+                if let Some(panel) = panel { { panel } }
             </div>
         }
     }

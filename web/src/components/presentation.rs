@@ -58,10 +58,10 @@ pub(crate) fn Presentation(props: &PresentationProps) -> Html {
 fn heading(slide: &Slide) -> Html {
     let long = slide.heading.len().midpoint(slide.heading.chars().count()) > LARGE_MAX;
     html! {
-        <header role="status" data-kind={slide.kind.clone()}>
+        <div class="words" role="status" data-kind={slide.kind.clone()}>
             <h1 class={long.then_some("long")} dir="auto">{ prose(&slide.heading) }</h1>
             if !slide.reason.is_empty() { <p>{ prose(&slide.reason) }</p> }
-        </header>
+        </div>
     }
 }
 
