@@ -76,7 +76,7 @@ test("it shows further charts by name", async ({ page, site }) => {
 
 test("whatever it shows, each broker's role has its word and its colour", async ({ page, site }) => {
   await page.goto(publish(site, `<high-water at="20s" show="stage isr">${FENCE}</high-water>`));
-  const names = page.locator("high-water #stage text").filter({ hasText: /^(down|leader|follower)$/ });
+  const names = page.locator("high-water #stage text").filter({ hasText: /^(down|leader, epoch 1|follower)$/ });
   await drawn(page);
   await names.nth(2).waitFor();
   const colours = await names.evaluateAll((all) => all.map((name) => getComputedStyle(name).fill));
