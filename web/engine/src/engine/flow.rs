@@ -8,7 +8,7 @@ use std::cell::RefCell;
 
 use std::rc::Rc;
 
-/// Decides which buttons the picture has, and whether it may tell of the future.
+/// Decides which buttons the picture has, and whether it may show the future.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Audience {
     Editor,
